@@ -40,7 +40,7 @@ public:
             updated_.wait_for(lock, std::chrono::milliseconds(100),
                               [this] { return std::exchange(has_updates_, false); });
         }
-        return api::Failed{kafka::ErrorCode::operation_not_attempted, "Stopped."};
+        return api::Failed{base::ErrorCategory::aborted, "Stopped."};
     }
 
 private:
@@ -66,7 +66,7 @@ void copy_registry(const api::ClusterRef& from, const api::ClusterRef& to, const
                    const CopyCallback& on_progress, api::CopyProgress& progress) {
     std::chrono::steady_clock::time_point next_report;
     const auto may_continue = [&]() -> base::Result<> {
-        if (stop.stop_requested()) return base::Error(kafka::ErrorCode::operation_not_attempted);
+        if (stop.stop_requested()) return base::cancelled_error();
         if (std::chrono::steady_clock::now() < next_report) return {};
         next_report = std::chrono::steady_clock::now() + std::chrono::milliseconds(250);
         on_progress(progress);

@@ -138,7 +138,7 @@ void BlockingSession::follow_read_only() {
 
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
-    if (!session_) return base::Error(kafka::ErrorCode::broker_not_available, "The session is closed.");
+    if (!session_) return base::Error(base::ErrorCategory::unavailable, "The session is closed.");
     const bool follows_safety =
         command.is<api::ApplyResources>() || command.is<api::ExecuteSql>() || command.is<api::FetchSqlRows>();
     if (follows_safety) follow_read_only();
@@ -153,14 +153,13 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {
             if (response.request_id != request_id) continue;
-            if (const auto* failure = response.body.get_if<api::Failed>())
-                return base::Error(failure->code, failure->detail);
+            if (const auto* failure = response.body.get_if<api::Failed>()) return base::Error(*failure);
             return std::move(response.body);
         }
         if (is_interrupted_ && is_interrupted_())
-            return base::Error(kafka::ErrorCode::operation_not_attempted, "Interrupted.");
+            return base::Error(base::ErrorCategory::aborted, "Interrupted.");
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
-            return base::Error(kafka::ErrorCode::request_timed_out, "The cluster did not respond in time.");
+            return base::Error(base::ErrorCategory::timed_out, "The cluster did not respond in time.");
         if (follows_safety) follow_read_only();
         if (on_update) on_update();
     }
@@ -183,7 +182,7 @@ void BlockingSession::wait_for_update() {
 void BlockingSession::report(const base::Error& error, std::string_view subject) {
     if (!session_) return;
     exit_code_ = adds_hints_ ? report_error(error, subject) : report_failure(error.detail);
-    if (in_follow_mode_ && error.code == kafka::ErrorCode::broker_not_available) exit_code_ = 0;
+    if (in_follow_mode_ && error.is(base::ErrorCategory::unavailable)) exit_code_ = 0;
     session_.reset();
 }
 

@@ -33,7 +33,7 @@ base::Result<api::ClusterRef> parse_cluster_reference(std::string_view name) {
         if (cluster.running && cluster.name == name) folders.push_back(cluster.data_dir.string());
     if (folders.size() == 1) return api::ClusterRef{folders[0], {}};
     return base::Error(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         printable(
             folders.empty()
                 ? fmt::format("\"{}\" is not a context, a cluster's data folder or a running cluster. "

@@ -38,7 +38,7 @@ base::Result<> ClusterRunner::execute(api::Command command) {
         for (const api::Response& response : drain_updates()) {
             if (response.request_id != request_id) continue;
             const auto* failure = response.body.get_if<api::Failed>();
-            if (failure) return base::Error(failure->code, failure->detail);
+            if (failure) return base::Error(*failure);
             return {};
         }
 }

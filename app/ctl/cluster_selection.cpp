@@ -22,7 +22,7 @@ namespace ctl {
 namespace {
 
 base::Error selection_error(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 /// Returns the option, or else the environment variable, or else an empty string.

@@ -9,7 +9,7 @@
 namespace ctl {
 
 using base::Error;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -33,7 +33,7 @@ base::Result<api::ListenerPlan> parse_listener_names(std::string_view text) {
         else if (word == "sasl_plaintext")
             plan.sasl_plaintext = true;
         else
-            return Error(ErrorCode::invalid_request,
+            return Error(ErrorCategory::invalid_argument,
                          fmt::format("--listeners must be a comma-separated list of plaintext, tls, mtls, "
                                      "scram, iam and sasl_plaintext, not “{}”.",
                                      word));
@@ -56,7 +56,7 @@ base::Result<> parse_listener_list(const std::string& names, const std::optional
     const bool authenticates = plan.scram || plan.iam || plan.certificate != api::ClientCertificate::none;
     plan.in_cluster_tls = inter_broker ? *inter_broker == "tls" : before.in_cluster_tls || authenticates;
     if (!inter_broker || plan.in_cluster_tls || plan.plaintext) return {};
-    return Error(ErrorCode::invalid_request,
+    return Error(ErrorCategory::invalid_argument,
                  "--inter-broker plaintext needs the plaintext listener, which is closed.");
 }
 

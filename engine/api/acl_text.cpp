@@ -162,7 +162,8 @@ base::Result<std::vector<Acl>> parse_acl_list(std::string_view text) {
         text.remove_prefix(std::min(end + 1, text.size()));
         ++number;
         const auto wrong = [&](std::string_view what) {
-            return base::Error(kafka::ErrorCode::invalid_request, fmt::format("Line {}: {}", number, what));
+            return base::Error(base::ErrorCategory::invalid_argument,
+                               fmt::format("Line {}: {}", number, what));
         };
         if (line.find("ResourcePattern(") != line.npos) {
             resource = parse_resource(line);

@@ -24,8 +24,8 @@ std::span<const Operation> operations_of(ResourceKind kind);
 
 /// Formats the ACLs as `kafka-acls.sh --list` does, with one paragraph per resource.
 std::string acl_list(std::span<const Acl> acls);
-/// Parses that format and ignores unrelated lines. Fails with INVALID_REQUEST and the number of the invalid
-/// line.
+/// Parses that format and ignores unrelated lines. Fails with `invalid_argument` and the number of the
+/// invalid line.
 base::Result<std::vector<Acl>> parse_acl_list(std::string_view text);
 
 /// Mistakes that Kafka accepts in an ACL, although the ACL can then never match, because Kafka compares

@@ -111,7 +111,7 @@ bool is_plausible_key(std::string_view key) {
 }
 
 Error property_error(std::string message) {
-    return {kafka::ErrorCode::invalid_config, std::move(message)};
+    return {ErrorCategory::invalid_config, std::move(message)};
 }
 
 } // namespace

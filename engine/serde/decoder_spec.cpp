@@ -19,7 +19,7 @@ constexpr std::string_view format_names[] = {"auto",      "text",     "json",   
 static_assert(std::size(format_names) == static_cast<std::size_t>(last_format) + 1);
 
 base::Error spec_error(const std::string& what) {
-    return {kafka::ErrorCode::invalid_request, what};
+    return {base::ErrorCategory::invalid_argument, what};
 }
 
 base::Result<std::string> read_file(const std::filesystem::path& path) {

@@ -84,12 +84,12 @@ private:
 } // namespace
 
 base::Result<RecordDraft> parse_json_record(std::string_view line) {
-    using kafka::ErrorCode;
+    using base::ErrorCategory;
     const auto parsed = JsonTree::parse(std::string(line));
     const auto* json = std::get_if<JsonTree>(&parsed);
     if (!json || json->node(0).kind != JsonKind::object ||
         !(json->member(0, "value") || json->member(0, "valueBase64")))
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "every line must be a JSON object such as {\"key\": \"k\", \"value\": \"text\"}");
     RecordReader reader(*json);
     RecordDraft record;
@@ -102,7 +102,7 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     reader.number("partition", record.partition);
     if (reader.good) return record;
     return base::Error(
-        ErrorCode::invalid_request,
+        ErrorCategory::invalid_argument,
         "expected headers as [[\"name\", \"value\"], ...], a numeric timestamp and valid Base64");
 }
 

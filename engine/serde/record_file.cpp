@@ -38,7 +38,7 @@ RecordFile::RecordFile(const std::string& path, Kind kind, std::string_view key)
 }
 
 base::Error RecordFile::line_error(const std::string& what) const {
-    return {kafka::ErrorCode::invalid_request, "line " + std::to_string(line_) + ": " + what};
+    return {base::ErrorCategory::invalid_argument, "line " + std::to_string(line_) + ": " + what};
 }
 
 /// Reads one line and removes its LF or CRLF ending.
@@ -61,7 +61,8 @@ bool RecordFile::read_line(std::string& line) {
 }
 
 base::Result<std::optional<RecordDraft>> RecordFile::next() {
-    if (!file_.is_open()) return base::Error(kafka::ErrorCode::invalid_request, "the file cannot be read");
+    if (!file_.is_open())
+        return base::Error(base::ErrorCategory::invalid_argument, "the file cannot be read");
     std::string line;
     do {
         if (!read_line(line)) {

@@ -45,7 +45,7 @@ base::Result<ClusterContext*> createOrExplain(OpenClusters& clusters, const api:
                      [&failure](const QString&, const QString& message) { failure = message; });
     if (ClusterContext* cluster = clusters.create(layout, document, OpenClusters::defaultDataDir(document)))
         return cluster;
-    return base::Error(kafka::ErrorCode::invalid_request, failure.toStdString());
+    return base::Error(base::ErrorCategory::invalid_argument, failure.toStdString());
 }
 
 } // namespace

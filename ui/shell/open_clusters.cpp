@@ -37,7 +37,7 @@ base::Result<> saveWithResources(const SessionFactory& factory, const QString& o
     for (const api::TopicSpec& topic : document->resources.topics.value_or(std::vector<api::TopicSpec>())) {
         const QString seed = QString::fromStdString(topic.seed);
         if (seed.isEmpty() || !QDir(folder).relativeFilePath(seed).startsWith(u'.')) continue;
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            OpenClusters::tr("A document in %1 cannot use the seed file %2. Save the copy "
                                             "beside the original.")
                                .arg(folder, seed)

@@ -24,7 +24,7 @@ base::Result<Statuses> scan_path(const Invocation& call) {
     const fs::path path = fs::absolute(call.arguments[0], error);
     if (!fs::exists(fs::symlink_status(path, error)))
         return base::Error(
-            kafka::ErrorCode::resource_not_found,
+            base::ErrorCategory::not_found,
             fmt::format("{} does not exist. Name a cluster file, a data folder or an AWS account folder.",
                         path.string()));
     if (fs::exists(path / local::account_store_file, error)) return gateway::scan_account(path);

@@ -88,7 +88,7 @@ base::Result<std::string> read_text_file(const std::string& path) {
     std::ifstream file(path, std::ios::binary);
     std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
     if (file) return text;
-    return base::Error(kafka::ErrorCode::invalid_request, fmt::format("{} cannot be read.", path));
+    return base::Error(base::ErrorCategory::invalid_argument, fmt::format("{} cannot be read.", path));
 }
 
 constexpr const char* replace_ca_prompt =

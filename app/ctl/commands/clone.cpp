@@ -47,8 +47,7 @@ base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, co
         app::copy_cluster(source, {data_dir, {}}, options, {}, [&](const api::CopyProgress& progress) {
             line.update(fmt::format("Copying records: {}", records_of(progress)));
         });
-    if (end.phase != api::CopyPhase::finished)
-        return base::Error(kafka::ErrorCode::unknown_server_error, end.failure);
+    if (end.phase != api::CopyPhase::finished) return base::Error(base::ErrorCategory::other, end.failure);
     for (const std::string& warning : end.warnings) std::cerr << "Warning: " << printable(warning) << '\n';
     return records_of(end);
 }

@@ -62,7 +62,7 @@ base::Result<api::Context> named_or_current_context(const Invocation& call) {
     const auto name = variable ? base::Result<std::string>(variable) : contexts::ContextStore().current();
     if (!name) return name.error();
     if (!name->empty() && *name != local_cluster_name) return find_context(*name);
-    return base::Error(kafka::ErrorCode::invalid_request,
+    return base::Error(base::ErrorCategory::invalid_argument,
                        fmt::format("{} requires the name of a context, because there is no current one.",
                                    call.command_name));
 }
@@ -127,7 +127,7 @@ base::Result<api::Context> context_to_test(const Invocation& call) {
     const bool is_unsaved =
         call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call);
     if (is_unsaved && !call.arguments.empty())
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "context test takes either a context or bootstrap servers with --command-config.");
     auto context = is_unsaved ? base::Result<api::Context>(api::Context()) : named_or_current_context(call);
     if (!context) return context;

@@ -24,7 +24,7 @@ namespace ctl {
 namespace {
 
 base::Error context_edit_error(std::string message) {
-    return {kafka::ErrorCode::invalid_request, printable(std::move(message))};
+    return {base::ErrorCategory::invalid_argument, printable(std::move(message))};
 }
 
 /// Returns the settings of one listener of the MSK cluster that --msk-cluster names.

@@ -232,11 +232,11 @@ base::Result<ComparedCluster> resources_named(const std::string& name) {
     BlockingSession session(selection_of(*cluster), BlockingSession::Rows::without, std::chrono::minutes(10));
     auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump && cluster->context.empty() && !is_local_cluster_running(cluster->data_dir))
-        return base::Error(dump.error().code,
+        return base::Error(dump.error(),
                            fmt::format("The cluster in {0} must be running to be compared. Start it in the "
                                        "window, or with 'ripariumctl serve --data-dir {0}'.",
                                        cluster->data_dir));
-    if (!dump) return base::Error(dump.error().code, fmt::format("{}: {}", name, dump.error().detail));
+    if (!dump) return base::Error(dump.error(), fmt::format("{}: {}", name, dump.error().detail));
     print_dump_warnings(dump->warnings, "Warning: " + printable(name));
     return ComparedCluster{std::move(dump->resources), api::brokers_of(*dump)};
 }

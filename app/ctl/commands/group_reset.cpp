@@ -22,7 +22,7 @@ using ResetScope = std::map<std::string, std::set<std::int32_t>>;
 /// Checks that exactly one reset option is given and that its value is valid.
 base::Result<> validate_reset_target(const Invocation& call) {
     const auto invalid = [](std::string message) {
-        return base::Error(kafka::ErrorCode::invalid_request, std::move(message));
+        return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
     constexpr std::string_view targets[] = {"--to-earliest", "--to-latest", "--to-offset", "--to-datetime",
                                             "--shift-by"};
@@ -80,7 +80,7 @@ base::Result<Offsets> partitions_to_reset(BlockingSession& cluster, const ResetS
         if (scope.empty() && (first == committed.end() || first->first.first != topic.name)) continue;
         const auto named = scope.contains(topic.name) ? scope.at(topic.name) : std::set<std::int32_t>();
         if (!named.empty() && *named.rbegin() >= std::ssize(topic.partitions))
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Topic {} has no partition {}. Its partitions are 0 to {}.",
                                            topic.name, *named.rbegin(), std::ssize(topic.partitions) - 1));
         for (const api::PartitionMetadata& partition : topic.partitions) {

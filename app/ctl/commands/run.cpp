@@ -66,7 +66,7 @@ base::Result<> check_reach(const std::string& document, api::ListenerReach reach
     if (const auto safe = local::check_symlinks(data_dir); !safe) return safe;
     if (local::ApprovalStore().contains(local::reach_approval(data_dir, reach))) return {};
     return base::Error(
-        kafka::ErrorCode::policy_violation,
+        base::ErrorCategory::refused,
         fmt::format("{0} opens ports beyond loopback, which is not approved. Choose with --reach, "
                     "or run 'ripariumctl approval grant {0}'.",
                     document));
@@ -94,7 +94,7 @@ base::Result<> enable_declared_connectors(const Invocation& call, const api::Clu
         if (!call.has("--connect") &&
             !local::ApprovalStore().contains(local::declared_connector_approval(document, connector)))
             return base::Error(
-                kafka::ErrorCode::policy_violation,
+                base::ErrorCategory::refused,
                 fmt::format("{0} declares connectors, which can read and write your files. Allow them with "
                             "--connect, or run 'ripariumctl approval grant {0}'.",
                             document));
@@ -107,7 +107,7 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument();
     if (!declared) return declared.error();
     if (preset && declared->layout)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "run takes --preset or a --file with a layout, not both.");
     auto layout = declared->layout ? *declared->layout : api::preset(preset.value_or("ha"));
     if (!layout) return layout.error();

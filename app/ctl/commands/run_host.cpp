@@ -23,7 +23,7 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
     for (const api::ServiceStatus& service : runner.cluster().features.statuses())
         if (service.state && service.state != api::ServiceState::off &&
             service.state != api::ServiceState::running)
-            return base::Error(kafka::ErrorCode::operation_not_attempted, service.problem);
+            return base::Error(base::ErrorCategory::aborted, service.problem);
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;
@@ -31,7 +31,7 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
         if (const auto written = write_client_configs(runner, plan.resources); !written) return written;
     for (const api::CreateTopic& topic : plan.topics)
         if (const auto created = runner.execute(topic); !created)
-            return base::Error(created.error().code,
+            return base::Error(created.error(),
                                fmt::format("topic {}: {}", topic.name, created.error().detail));
     for (const api::CreateTopic& topic : plan.topics)
         if (const auto ready = runner.execute(api::AwaitTopic{topic.name}); !ready) return ready;

@@ -27,7 +27,7 @@
 namespace ctl {
 
 using base::Error;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -210,7 +210,7 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
     if (call.has("--sql")) serve_options.layout.sql_servers = std::max(1, serve_options.layout.sql_servers);
     if (const auto text = call.value("--threads")) {
         const auto loops = parse_thread_count(*text);
-        if (!loops) return Error(ErrorCode::invalid_request, "--threads must be a number from 1 to 64.");
+        if (!loops) return Error(ErrorCategory::invalid_argument, "--threads must be a number from 1 to 64.");
         serve_options.loops = *loops;
     }
     if (const auto text = call.value("--log-level"))
@@ -223,7 +223,7 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
         const auto equals = setting.find('=');
         if (equals == std::string::npos || equals == 0)
             return Error(
-                ErrorCode::invalid_request,
+                ErrorCategory::invalid_argument,
                 fmt::format("--config must be a broker config, e.g. num.partitions=6, not {}.", setting));
         serve_options.layout.broker_config[setting.substr(0, equals)] = setting.substr(equals + 1);
     }

@@ -372,7 +372,7 @@ base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
                               : parse_positive_count(counts.substr(second + 1), 32'767);
     if (topic.name.empty() || !partitions || !replicas)
         return base::Error(
-            ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format(
                 "{} is not a valid topic. Write NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, e.g. "
                 "orders:6:3.",

@@ -14,7 +14,7 @@
 namespace ctl {
 
 using base::Error;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -103,13 +103,13 @@ base::Result<RecordFormat> RecordFormat::parse(std::string_view text) {
         if (c == '\\') {
             const auto meant = consume_escape_sequence(text);
             if (!meant)
-                return Error(ErrorCode::invalid_request,
+                return Error(ErrorCategory::invalid_argument,
                              "--format supports \\n, \\t, \\r, \\0, \\\\ and \\xHH.");
             part.text += *meant;
         } else if (c != '%') {
             part.text += c;
         } else if (text.empty() || format_specifiers.find(text.front()) == std::string_view::npos) {
-            return Error(ErrorCode::invalid_request,
+            return Error(ErrorCategory::invalid_argument,
                          "--format supports %s value, %k key, %h headers, %t topic, %p partition, %o offset, "
                          "%T time in ms, %D time, %S and %K sizes, and %%.");
         } else {
@@ -194,7 +194,7 @@ base::Result<> parse_json_record(std::string_view line, client::ProducerRecord& 
     auto draft = serde::parse_json_record(line);
     if (!draft) return draft.error();
     if (!serde::is_whole_record(std::string(line)))
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      "it has unknown fields; without --json the whole line is the value");
     if (key_as_json && draft->key_json) draft->key = draft->key_json;
     if (value_as_json && draft->value_json) draft->value = draft->value_json;

@@ -3,7 +3,7 @@
 // this folder, which lists its types, so a source depends only on the families that it uses.
 // Values only; any thread. Source: decision 0058.
 
-#include "base/error_code.h"
+#include "base/error.h"
 #include "base/open_variant.h"
 
 #include <cstdint>
@@ -34,10 +34,10 @@ using ResponseBody = base::OpenVariant<ResponseTag>;
 
 /// The command succeeded and has no result.
 struct Done {};
-/// The command failed. `code` is Kafka's error code, and `detail` is a message for the user.
-struct Failed {
-    kafka::ErrorCode code = kafka::ErrorCode::unknown_server_error;
-    std::string detail;
+/// The command failed. `detail` is a message for the user.
+struct Failed : base::Error {
+    using Error::Error;
+    explicit Failed(base::Error error) : Error(std::move(error)) {}
 };
 
 using GenericResponses = base::TypeList<Done, Failed>;

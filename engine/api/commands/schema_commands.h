@@ -2,8 +2,8 @@
 // Commands for a cluster's schema registry: the local one, a Confluent-compatible one or AWS Glue's. In Glue,
 // a subject is a schema name. Values only; any thread.
 //
-// Failures: RESOURCE_NOT_FOUND for an unknown subject, version or ID; INVALID_REQUEST if the registry refuses
-// the request; UNSUPPORTED_VERSION if there is no registry or it lacks the feature; other codes if it is
+// Failures: `not_found` for an unknown subject, version or ID; `invalid_argument` if the registry refuses
+// the request; `not_supported` if there is no registry or it lacks the feature; other codes if it is
 // unreachable.
 
 #include "api/commands/command.h"

@@ -14,9 +14,9 @@ inline serde::SchemaLookup to_lookup(const serde::SchemaId& id,
     if (response)
         return {id, Status::found, {}, response->schema.subject, response->schema.version, response->source};
     serde::SchemaLookup lookup{.id = id, .status = Status::unavailable, .error = response.error().detail};
-    if (response.error().code == kafka::ErrorCode::resource_not_found) lookup.status = Status::not_found;
-    if (response.error().code == kafka::ErrorCode::unsupported_version) lookup.status = Status::no_registry;
-    if (response.error().code == kafka::ErrorCode::invalid_request) lookup.status = Status::unusable;
+    if (response.error().is(base::ErrorCategory::not_found)) lookup.status = Status::not_found;
+    if (response.error().is(base::ErrorCategory::not_supported)) lookup.status = Status::no_registry;
+    if (response.error().is(base::ErrorCategory::invalid_argument)) lookup.status = Status::unusable;
     return lookup;
 }
 

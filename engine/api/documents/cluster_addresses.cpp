@@ -63,7 +63,7 @@ base::Result<std::string> resolve_address_placeholder(const ClusterRow& cluster,
     if (current != value && with_address_placeholder(cluster, current) == value) return current;
     for (const auto& [placeholder, addresses] : own_addresses(cluster))
         if (placeholder == value) return addresses;
-    return base::Error(kafka::ErrorCode::invalid_config,
+    return base::Error(base::ErrorCategory::invalid_config,
                        fmt::format("This cluster has no address for {}. Enable that listener or the schema "
                                    "registry, or write the address.",
                                    value));

@@ -11,7 +11,7 @@ namespace api {
 std::string with_address_placeholder(const ClusterRow& cluster, const std::string& value);
 
 /// Returns the address that a placeholder stands for, preferring `current`. Other values are unchanged. Fails
-/// with INVALID_CONFIG if the cluster has no such address.
+/// with `invalid_config` if the cluster has no such address.
 base::Result<std::string> resolve_address_placeholder(const ClusterRow& cluster, const std::string& value,
                                                       const std::string& current);
 

@@ -94,7 +94,7 @@ base::Result<ClusterLayout> preset(std::string_view name) {
     const auto found = std::ranges::find(presets, name, &Preset::name);
     if (found == presets.end())
         return base::Error{
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("There is no preset \"{}\". Presets: {}", name, fmt::join(preset_names(), ", "))};
     ClusterLayout layout;
     layout.name = std::string(name);

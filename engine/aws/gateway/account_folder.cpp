@@ -51,10 +51,10 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
     if (!bytes) return bytes.error();
     auto document = base::parse_object(base::as_text(*bytes));
     auto store = document ? read_store(std::move(*document))
-                          : base::Error(kafka::ErrorCode::invalid_request, "It is not a JSON object.");
+                          : base::Error(base::ErrorCategory::invalid_argument, "It is not a JSON object.");
     if (!store)
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("{} is damaged, or was written by a newer Riparium: {} Nothing was changed. Repair "
                         "the file, or open its clusters directly from the folder beside it.",
                         file.string(), store.error().detail));

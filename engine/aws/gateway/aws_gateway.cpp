@@ -34,7 +34,7 @@ namespace {
 constexpr const char* store_file = local::account_store_file;
 
 base::Error account_open_error(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 } // namespace

@@ -67,7 +67,7 @@ ClusterReconciler::~ClusterReconciler() {
     if (!gateway_.loop().on_loop()) return; // The account is shutting down.
     for (auto& [request_id, then] : pending_callbacks_)
         gateway_.loop().post([callback = std::move(then)] {
-            callback(api::Failed{kafka::ErrorCode::broker_not_available, "The cluster has been deleted."});
+            callback(api::Failed{base::ErrorCategory::unavailable, "The cluster has been deleted."});
         });
 }
 
@@ -100,9 +100,8 @@ void ClusterReconciler::merge_manual_changes(msk::ClusterInfo& info) const {
 
 void ClusterReconciler::send_command(api::Command command, Callback then) {
     if (!session_)
-        return gateway_.loop().post([then] {
-            then(api::Failed{kafka::ErrorCode::broker_not_available, "The cluster is not running."});
-        });
+        return gateway_.loop().post(
+            [then] { then(api::Failed{base::ErrorCategory::unavailable, "The cluster is not running."}); });
     pending_callbacks_[session_->submit(std::move(command))] = std::move(then);
 }
 
@@ -125,7 +124,7 @@ void ClusterReconciler::disconnect(const std::string& reason) {
     forget_pushed_state();
     for (auto& [request_id, then] : std::exchange(pending_callbacks_, {}))
         gateway_.loop().post([callback = std::move(then), reason] {
-            callback(api::Failed{kafka::ErrorCode::broker_not_available, reason});
+            callback(api::Failed{base::ErrorCategory::unavailable, reason});
         });
 }
 
@@ -403,7 +402,7 @@ void ClusterReconciler::push_users(const std::shared_ptr<void>& hold) {
             const auto self = weak.lock();
             if (!self || self->is_deleted()) return;
             const auto* failed = response.get_if<api::Failed>();
-            if (failed && failed->code != kafka::ErrorCode::resource_not_found)
+            if (failed && !failed->is(base::ErrorCategory::not_found))
                 self->sent_users_.erase(name);
             else if (removes && self->entry().scram_users.erase(name) > 0)
                 self->gateway_.save_progress();

@@ -156,7 +156,7 @@ void ClusterReconciler::advance_pending_work() {
         if (!self) return;
         self->busy_ = false;
         const auto* failed = response.get_if<api::Failed>();
-        if (failed && self->stage_ == Stage::watch && failed->code == kafka::ErrorCode::network_exception)
+        if (failed && self->stage_ == Stage::watch && failed->is(base::ErrorCategory::network))
             self->gateway_.add_note("UpdateMonitoring", failed->detail);
         else if (failed && self->stage_ != Stage::contents)
             self->finish(failed->detail);

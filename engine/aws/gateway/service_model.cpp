@@ -23,7 +23,7 @@ std::string protocol_names(Protocols protocols) {
 base::Result<ServiceModel> ServiceModel::parse(std::string_view json) {
     const auto source = base::parse_object(json);
     if (!source)
-        return base::Error(kafka::ErrorCode::invalid_request, "A service model is not a JSON object.");
+        return base::Error(base::ErrorCategory::invalid_argument, "A service model is not a JSON object.");
     ServiceModel model{.name = base::text_at(*source, "service")};
     const std::vector<std::string> listed = base::texts_at(*source, "protocols");
     for (const auto& [protocol_name, protocol] : botocore_protocols)
@@ -34,7 +34,7 @@ base::Result<ServiceModel> ServiceModel::parse(std::string_view json) {
         const base::JsonObject& operation = base::object_at(all, operation_name);
         auto input = parse_structure(base::object_at(operation, "members"));
         if (!input)
-            return base::Error(input.error().code,
+            return base::Error(input.error(),
                                fmt::format("{} {}: {}", model.name, operation_name, input.error().detail));
         model.operations[operation_name] = {base::text_at(operation, "route"),
                                             static_cast<int>(base::number_at(operation, "status", 200)),

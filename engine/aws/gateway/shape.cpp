@@ -20,7 +20,8 @@ base::Result<Shape> parse_shape(std::string_view name, const JsonObject& source)
     constexpr std::string_view keys[] = {"type", "required", "min",  "max",
                                          "enum", "pattern",  "item", "members"};
     const auto bad_shape = [name](std::string_view what) {
-        return base::Error(kafka::ErrorCode::invalid_request, fmt::format("The member {} {}.", name, what));
+        return base::Error(base::ErrorCategory::invalid_argument,
+                           fmt::format("The member {} {}.", name, what));
     };
     for (const auto& entry : source)
         if (const std::string_view key = entry.key(); std::ranges::count(keys, key) == 0)

@@ -107,7 +107,7 @@ base::Result<Properties> parse_properties(std::string_view text) {
         if (line.empty() || line[0] == '#' || line[0] == '!') continue;
         const std::size_t equals = line.find_first_of("=:");
         if (equals == line.npos || equals == 0)
-            return base::Error(kafka::ErrorCode::invalid_config,
+            return base::Error(base::ErrorCategory::invalid_config,
                                fmt::format("Line {} is not key=value.", number));
         properties[std::string(base::trimmed(line.substr(0, equals)))] =
             base::trimmed(line.substr(equals + 1));

@@ -133,7 +133,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
     if (!what_if.instance_type.empty()) usage.instance_type = what_if.instance_type;
     if (!find_broker_type(usage.instance_type))
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("Unknown broker type: {}. Use one such as kafka.m7g.large or express.m7g.large.",
                         usage.instance_type));
     // A lower replication factor needs proportionally less storage.

@@ -22,7 +22,7 @@ public:
         if (!failed_ && remaining_.empty()) return all;
         const auto line =
             std::ranges::count(source_text_.substr(0, source_text_.size() - remaining_.size()), '\n') + 1;
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("Line {} is not valid Terraform (HCL).", line));
     }
 

@@ -20,7 +20,7 @@ using base::object_at;
 using base::text_at;
 
 base::Error import_error(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 /// Returns the defaults of parameters or variables, keyed by `prefix` plus name.

@@ -63,7 +63,7 @@ private:
 
 base::Result<base::Json> parse_yaml(std::string_view text) {
     const auto invalid = [](std::string why) {
-        return base::Error(kafka::ErrorCode::invalid_request, std::move(why));
+        return base::Error(base::ErrorCategory::invalid_argument, std::move(why));
     };
     const auto is_indicator = [](char c) { return yaml_indicators.find(c) != std::string_view::npos; };
     if (std::ranges::count_if(text, is_indicator) > max_yaml_indicators)

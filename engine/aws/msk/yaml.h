@@ -14,7 +14,7 @@ namespace msk {
 /// IDs.
 inline constexpr std::size_t max_template_key = 255;
 
-/// Fails with INVALID_REQUEST on a syntax error or an exceeded limit. The message names the line.
+/// Fails with `invalid_argument` on a syntax error or an exceeded limit. The message names the line.
 base::Result<base::Json> parse_yaml(std::string_view text);
 
 } // namespace msk

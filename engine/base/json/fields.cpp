@@ -28,7 +28,7 @@ bool JsonFields::Location::require(bool holds, std::string_view expected) const 
             path = fmt::format("{}{}{}", at->name.substr(0, max_name_length), path.empty() ? "" : ".", path);
     // The keys of a map are untrusted, and the message may be printed on a terminal.
     std::ranges::replace_if(path, [](char c) { return c < ' ' || c > '~'; }, '?');
-    error = Error(kafka::ErrorCode::invalid_request,
+    error = Error(ErrorCategory::invalid_argument,
                   fmt::format("{} must be {}.", path.empty() ? "The document" : path, expected));
     return false;
 }

@@ -10,7 +10,7 @@ namespace base {
 namespace json = boost::json;
 
 void JsonReader::fail(const std::string& path, std::string_view what) {
-    if (!error_) error_ = Error(kafka::ErrorCode::invalid_request, fmt::format("{}: {}", path, what));
+    if (!error_) error_ = Error(ErrorCategory::invalid_argument, fmt::format("{}: {}", path, what));
 }
 
 const json::object& JsonReader::object(const json::value& value, const std::string& path,

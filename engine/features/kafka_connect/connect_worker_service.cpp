@@ -90,7 +90,7 @@ void ConnectWorkerService::register_commands(router::CommandRouter& router) {
 base::Result<> ConnectWorkerService::enable(std::int32_t workers) {
     if (workers < 0 || workers > api::max_service_processes)
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("Kafka Connect runs with at most {} workers.", api::max_service_processes));
     const auto saved =
         cluster_.change_layout([&](api::ClusterLayout& layout) { layout.connect_workers = workers; });
@@ -113,7 +113,7 @@ base::Result<> ConnectWorkerService::put_group(api::WorkerGroupSpec spec) {
 void ConnectWorkerService::delete_group(api::RequestId request_id, const api::DeleteWorkerGroup& command) {
     if (command.name.empty())
         return cluster_.responder.fail(
-            request_id, kafka::ErrorCode::invalid_request,
+            request_id, base::ErrorCategory::invalid_argument,
             "The default worker group cannot be deleted. Disable Kafka Connect instead.");
     named_groups_.erase(command.name);
     const auto has_ended = [this, name = command.name, version = submit_plan()] {
@@ -179,7 +179,7 @@ base::Result<> ConnectWorkerService::check_approval() {
     }
     if (approved_) return {};
     return base::Error(
-        kafka::ErrorCode::policy_violation,
+        base::ErrorCategory::refused,
         "The connectors in this data folder are not approved, and they could read your files and run code. "
         "If you trust the folder, run 'ripariumctl connect enable'.");
 }

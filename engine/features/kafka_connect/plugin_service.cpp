@@ -9,7 +9,7 @@ void PluginService::register_commands(router::CommandRouter& router) {
         {}, [this](api::ListPluginPackages) -> api::ResponseBody { return list(); });
     router.add<api::InstallPlugin>({}, [this](api::RequestId request_id, const api::InstallPlugin& command) {
         const auto source = parse_plugin_source(command.source);
-        if (!source) return cluster_.responder.fail(request_id, source.error().code, source.error().detail);
+        if (!source) return cluster_.responder.fail(request_id, source.error());
         enqueue({request_id, source->name, *source});
     });
     router.add<api::RemovePlugin>({}, [this](api::RequestId request_id, const api::RemovePlugin& command) {
@@ -73,7 +73,7 @@ void PluginService::cancel() {
     changes_.erase(changes_.begin() + 1, changes_.end());
     for (const Change& change : waiting)
         if (change.source)
-            cluster_.responder.fail(change.request_id, kafka::ErrorCode::unknown_server_error,
+            cluster_.responder.fail(change.request_id, base::ErrorCategory::other,
                                     "The installation was cancelled.");
         else
             changes_.push_back(change);

@@ -49,7 +49,7 @@ base::Result<> check_worker_exposure(const api::ListenerPlan& plan, const base::
     if (plan.reach != api::ListenerReach::containers || !(plan.allows_unauthenticated() || accepts_any_key))
         return {};
     return base::Error(
-        kafka::ErrorCode::policy_violation,
+        base::ErrorCategory::refused,
         "Kafka Connect does not run, because containers can reach this cluster without valid credentials "
         "and could start connectors as you. Require authentication on every listener, or limit the reach to "
         "this machine.");

@@ -103,7 +103,7 @@ AwsResult<Invocation> invoke_url(const FunctionTarget& target, std::string event
         const base::Error& error = response.error();
         if (stop.stop_requested() || is_connect_failure(error))
             return AwsError{0, {}, error.detail + ". Start the handler, or correct the function's URL."};
-        if (error.code == kafka::ErrorCode::request_timed_out)
+        if (error.is(base::ErrorCategory::timed_out))
             fail_with_timeout(invocation, target);
         else
             fail_invocation(invocation, "Runtime.ExitError", error.detail);

@@ -63,7 +63,7 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
     for (const auto& [name, value] : properties)
         if (rd_kafka_conf_set(conf.get(), name.c_str(), value.c_str(), reason.data(), reason.size()) !=
             RD_KAFKA_CONF_OK)
-            return base::Error(kafka::ErrorCode::invalid_config,
+            return base::Error(base::ErrorCategory::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
     // The creator of a mapping chooses its topics and its group, so the client must not be the owner.
@@ -72,7 +72,7 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
         rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get())
-        return base::Error(kafka::ErrorCode::invalid_config,
+        return base::Error(base::ErrorCategory::invalid_config,
                            std::string("Cannot create the Kafka client: ") + reason.data());
     (void)conf.release(); // The client owns it now.
     // The token must also be renewed while the caller waits for a function.

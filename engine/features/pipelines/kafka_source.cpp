@@ -130,7 +130,7 @@ public:
         for (const std::string& topic : options_.topics)
             topics[{topic, RD_KAFKA_PARTITION_UA}] = RD_KAFKA_OFFSET_INVALID;
         if (const auto error = rd_kafka_subscribe(consumer_.get(), partition_list(topics).get()))
-            return base::Error(kafka::ErrorCode::invalid_config,
+            return base::Error(base::ErrorCategory::invalid_config,
                                std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
         return {};
     }
@@ -183,7 +183,7 @@ public:
             delivery_ = rd_kafka_last_error();
         while (!delivery_) rd_kafka_poll(producer_.get(), 100);
         if (!*delivery_) return {};
-        return base::Error(kafka::ErrorCode::unknown_server_error,
+        return base::Error(base::ErrorCategory::other,
                            "Cannot write to the topic " + topic + ": " + rd_kafka_err2str(*delivery_) + ".");
     }
 

@@ -23,14 +23,14 @@ api::ResponseBody await_account(const std::string& account, local::AccountReques
                 return response.get();
     } catch (const std::future_error&) { // The request was dropped.
     }
-    return api::Failed{kafka::ErrorCode::operation_not_attempted,
+    return api::Failed{base::ErrorCategory::aborted,
                        fmt::format("The AWS account in {} does not run in the cluster's process. Start the "
                                    "cluster in the window, or with 'ripariumctl aws serve'.",
                                    account)};
 }
 
 base::Result<> check_account_response(const api::ResponseBody& body) {
-    if (const auto* failed = body.get_if<api::Failed>()) return base::Error(failed->code, failed->detail);
+    if (const auto* failed = body.get_if<api::Failed>()) return base::Error(*failed);
     return {};
 }
 

@@ -78,7 +78,9 @@ struct TopicLookup::State {
         auto outcome = std::make_shared<std::optional<base::Result<T>>>();
         boost::asio::co_spawn(context, std::move(operation),
                               [outcome](const std::exception_ptr& thrown, base::Result<T> result) {
-                                  if (thrown) result = base::Error(kafka::ErrorCode::unknown_server_error);
+                                  if (thrown)
+                                      result = base::Error(base::ErrorCategory::other,
+                                                           "An unexpected error occurred.");
                                   outcome->emplace(std::move(result));
                               });
         return outcome;
@@ -134,7 +136,7 @@ base::Result<StartOffsets> TopicLookup::start_offsets(std::optional<base::Timest
     if (!state_->cluster) return state_->invalid_settings;
     const auto outcome = state_->start(list_start_offsets(*state_->cluster, state_->topics, time));
     while (!state_->wait(outcome, std::chrono::milliseconds(50)))
-        if (stop.stop_requested()) return base::Error(kafka::ErrorCode::operation_not_attempted);
+        if (stop.stop_requested()) return base::cancelled_error();
     return std::move(**outcome);
 }
 

@@ -13,7 +13,7 @@ api::ResponseBody find_glue_version(const std::filesystem::path& data_dir, const
     const std::filesystem::path account = link ? base::text_at(*link, "account") : "";
     if (!account.is_absolute()) return api::Done{};
     const auto store = local::read_account_store(account);
-    if (!store) return api::Failed{store.error().code, store.error().detail};
+    if (!store) return api::Failed{store.error()};
     const std::string id = guid.canonical_text();
     for (const auto& entry : base::object_at(*store, "glueSchemas")) {
         const base::JsonObject* schema = entry.value().if_object();
@@ -31,7 +31,7 @@ api::ResponseBody find_glue_version(const std::filesystem::path& data_dir, const
                 true};
         }
     }
-    return api::Failed{kafka::ErrorCode::resource_not_found,
+    return api::Failed{base::ErrorCategory::not_found,
                        fmt::format("The account's Glue registries have no schema version {}.", id)};
 }
 

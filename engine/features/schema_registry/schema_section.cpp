@@ -86,7 +86,7 @@ void write_schemas(const api::ClusterResources& resources, local::DocumentNode& 
 
 base::Error schema_error(const api::ClusterResources& resources, std::size_t index,
                          std::string_view message) {
-    return {kafka::ErrorCode::invalid_request,
+    return {base::ErrorCategory::invalid_argument,
             api::located_message(resources, api::ResourceType::schema, (*resources.schemas)[index].subject,
                                  std::to_string(index), message)};
 }
@@ -95,14 +95,14 @@ base::Result<> validate_schemas(const api::ClusterResources& resources) {
     const SchemaGraph graph(*resources.schemas);
     const auto order = graph.registration_order();
     if (!order)
-        return base::Error(order.error().code, api::located_message(resources, api::ResourceType::schema, {},
-                                                                    {}, order.error().detail));
+        return base::Error(order.error(), api::located_message(resources, api::ResourceType::schema, {}, {},
+                                                               order.error().detail));
     // A schema is parsed again for each of its referrers.
     constexpr std::size_t max_parsed_bytes = 64 << 20;
     std::size_t bytes = 0;
     const auto lookup = [&](const serde::SchemaReference& it) -> base::Result<serde::SchemaDefinition> {
         const auto index = graph.find(it);
-        if (!index) return base::Error(kafka::ErrorCode::resource_not_found);
+        if (!index) return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
         bytes += (*resources.schemas)[*index].definition.text.size();
         return (*resources.schemas)[*index].definition;
     };

@@ -43,7 +43,7 @@ base::Result<> test_ksqldb(const api::Context& context) {
     const auto response = http::fetch(request);
     if (!response) return response.error();
     if (response->status == 200) return {};
-    return base::Error(kafka::ErrorCode::invalid_config,
+    return base::Error(base::ErrorCategory::invalid_config,
                        fmt::format("The server responded with HTTP {}. Check ksql.url and its credentials.",
                                    response->status));
 }

@@ -41,7 +41,7 @@ base::Result<> load_sql_scripts(const std::filesystem::path& document, api::Clus
         if (script.file.empty()) continue;
         const auto invalid = [&](const std::string& why) {
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 api::located_message(resources, api::ResourceType::sql, std::to_string(i), {}, why));
         };
         const auto file = local::resolve_named_file(document, script.file, "a SQL file");

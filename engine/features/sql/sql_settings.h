@@ -1,6 +1,6 @@
 #pragma once
 // The streaming SQL of a context: a ksqlDB server that it names, or servers on this machine that use its
-// credentials. README.md lists the keys. Any thread that may read files. Errors are INVALID_CONFIG.
+// credentials. README.md lists the keys. Any thread that may read files. Errors are `invalid_config`.
 
 #include "api/contexts/context.h"
 #include "features/sql/client/servers.h"

@@ -10,7 +10,7 @@
 
 namespace crypto {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -23,11 +23,11 @@ using Time = Owned<ASN1_TIME, ASN1_TIME_free>;
 constexpr std::string_view node_san_uri = "urn:riparium:node";
 
 base::Error invalid_input(std::string why) {
-    return {ErrorCode::invalid_request, std::move(why)};
+    return {ErrorCategory::invalid_argument, std::move(why)};
 }
 /// These OpenSSL calls fail only when memory runs out.
 base::Error openssl_error(const char* what) {
-    return {ErrorCode::unknown_server_error, fmt::format("OpenSSL could not create {}", what)};
+    return {ErrorCategory::other, fmt::format("OpenSSL could not create {}", what)};
 }
 
 std::string format_time(base::TimestampMs time) {

@@ -1,7 +1,7 @@
 #pragma once
 // Creates and checks X.509 certificates: the cluster's CA, the certificates that it issues, and imported
 // ones. All text is PEM, generated keys are EC P-256 in PKCS#8, and subjects follow distinguished_name.h. Any
-// thread; generating a key takes about 0.1 ms. Invalid input fails with INVALID_REQUEST. Source: RFC 5280.
+// thread; generating a key takes about 0.1 ms. Invalid input fails with `invalid_argument`. Source: RFC 5280.
 
 #include "base/clock.h"
 #include "base/result.h"

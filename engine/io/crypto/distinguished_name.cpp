@@ -9,7 +9,7 @@
 
 namespace crypto {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -98,7 +98,7 @@ int hex_digit_value(char c) {
 }
 
 base::Error invalid_name(std::string_view text, std::string_view why) {
-    return {ErrorCode::invalid_request,
+    return {ErrorCategory::invalid_argument,
             fmt::format("\"{}\" is not a valid distinguished name: {}. Example: CN=app,O=Acme.", text, why)};
 }
 

@@ -15,7 +15,7 @@ namespace crypto {
 std::string distinguished_name(const X509_name_st& name);
 
 /// Parses an RFC 4514 name into the empty `into`. Attribute types are CN, OU, O, L, ST, C, STREET, DC, UID or
-/// a numeric OID. Fails with INVALID_REQUEST and the location of the error.
+/// a numeric OID. Fails with `invalid_argument` and the location of the error.
 base::Result<> read_distinguished_name(std::string_view text, X509_name_st& into);
 
 } // namespace crypto

@@ -17,7 +17,7 @@ constexpr std::string_view pem_begin = "-----BEGIN ", pem_end = "-----END ", pem
 
 base::Error unreadable_store(std::string why) {
     ERR_clear_error();
-    return {kafka::ErrorCode::invalid_request, std::move(why)};
+    return {base::ErrorCategory::invalid_argument, std::move(why)};
 }
 
 base::Error store_password_error(const std::string& password) {

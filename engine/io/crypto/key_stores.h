@@ -1,7 +1,7 @@
 #pragma once
 // Reads the key stores and trust stores that Kafka clients use, in memory. The format is recognised by the
 // content, because keytool writes PKCS #12 whatever the file is called. Any thread. An error is a message
-// fragment with INVALID_REQUEST. Source: RFC 7292, RFC 7468, and sun.security.provider.JavaKeyStore.
+// fragment with `invalid_argument`. Source: RFC 7292, RFC 7468, and sun.security.provider.JavaKeyStore.
 
 #include "io/crypto/certificates.h"
 

@@ -16,7 +16,7 @@ namespace crypto {
 namespace json = boost::json;
 using base::Byte;
 using base::Bytes;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -59,12 +59,12 @@ std::string associated_data(std::uint32_t id, bool enforced) {
 }
 
 base::Error corrupt_keyring() {
-    return {ErrorCode::corrupt_message,
+    return {ErrorCategory::corruption,
             "The keyring is corrupt. Restore it from a backup: no data can be read without it"};
 }
 
 base::Error no_such_key(std::uint32_t id) {
-    return {ErrorCode::resource_not_found, fmt::format("Key {} does not exist or was deleted", id)};
+    return {ErrorCategory::not_found, fmt::format("Key {} does not exist or was deleted", id)};
 }
 
 } // namespace
@@ -91,7 +91,8 @@ base::Result<SecretKey> SecretKey::parse(std::string_view text) {
         text.remove_suffix(1);
     auto bytes = parse_hex_bytes(text);
     if (!bytes || bytes->size() != size)
-        return base::Error(ErrorCode::invalid_request, "Invalid master key: expected 64 hexadecimal digits");
+        return base::Error(ErrorCategory::invalid_argument,
+                           "Invalid master key: expected 64 hexadecimal digits");
     SecretKey key;
     std::ranges::copy(*bytes, key.bytes_.begin());
     OPENSSL_cleanse(bytes->data(), bytes->size());
@@ -118,7 +119,7 @@ std::vector<Byte> seal(const SecretKey& key, Bytes plain, std::string_view conte
 }
 
 base::Result<std::vector<Byte>> unseal(const SecretKey& key, Bytes sealed, std::string_view context) {
-    const base::Error refused(ErrorCode::corrupt_message, "Decryption failed: wrong key or modified data");
+    const base::Error refused(ErrorCategory::corruption, "Decryption failed: wrong key or modified data");
     if (sealed.size() < nonce_size + tag_size) return refused;
     const Bytes body = sealed.subspan(nonce_size, sealed.size() - nonce_size - tag_size);
     Sealed plain(body.size());
@@ -205,7 +206,7 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
         return corrupt_keyring();
     if (std::string_view(name->as_string()) != master_fingerprint(master))
         return base::Error(
-            ErrorCode::invalid_request,
+            ErrorCategory::invalid_argument,
             fmt::format("This master key ({}) does not match the keyring's ({}). Nothing was changed",
                         master_fingerprint(master), std::string_view(name->as_string())));
     Keyring ring(master);
@@ -241,7 +242,7 @@ base::Result<std::shared_ptr<const SecretKey>> Keyring::key(std::uint32_t id) co
     if (at == keys_.end()) return no_such_key(id);
     if (at->second.metadata.state == KeyState::enabled) return at->second.key;
     return base::Error(
-        ErrorCode::kafka_storage_error,
+        ErrorCategory::io,
         fmt::format("Key {} is {}: enable it to read the data that it encrypted", id,
                     at->second.metadata.state == KeyState::disabled ? "disabled" : "pending deletion"));
 }
@@ -262,7 +263,7 @@ base::Result<Keyring::Entry*> Keyring::find_non_current(std::uint32_t id) {
     const auto at = keys_.find(id);
     if (at == keys_.end()) return no_such_key(id);
     if (id != current_) return &at->second;
-    return base::Error(ErrorCode::invalid_request,
+    return base::Error(ErrorCategory::invalid_argument,
                        fmt::format("Key {} is the current key: rotate first", id));
 }
 
@@ -286,7 +287,7 @@ base::Result<> Keyring::schedule_deletion(std::uint32_t id, base::TimestampMs no
     constexpr base::TimestampMs day = 86'400'000;
     if (days < min_days || days > max_days)
         return base::Error(
-            ErrorCode::invalid_request,
+            ErrorCategory::invalid_argument,
             fmt::format("The waiting period must be {} to {} days, not {}", min_days, max_days, days));
     const auto entry = find_non_current(id);
     if (!entry) return entry.error();

@@ -44,7 +44,7 @@ private:
 /// Encrypts `plain` with AES-256-GCM and returns nonce, ciphertext and tag. `context` is associated data: it
 /// is not stored, but must match on decryption.
 std::vector<base::Byte> seal(const SecretKey& key, base::Bytes plain, std::string_view context);
-/// Fails with CORRUPT_MESSAGE if the key or context is wrong or the data was modified.
+/// Fails with `corruption` if the key or context is wrong or the data was modified.
 base::Result<std::vector<base::Byte>> unseal(const SecretKey& key, base::Bytes sealed,
                                              std::string_view context);
 

@@ -23,7 +23,7 @@ void free_safes(STACK_OF(PKCS7) * safes) {
 }
 
 base::Error store_error() {
-    return {kafka::ErrorCode::unknown_server_error, "OpenSSL could not create a PKCS #12 file"};
+    return {base::ErrorCategory::other, "OpenSSL could not create a PKCS #12 file"};
 }
 
 base::Result<std::vector<base::Byte>> encoded(PKCS12* store) {
@@ -50,7 +50,7 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
     const auto certificates = read_certificates(identity.certificates);
     const Key key = read_key(identity.key);
     if (certificates.empty() || !key)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "The certificate or its key is not in PEM format");
     const Chain chain = chain_of(certificates);
     const Store store(PKCS12_create(password.c_str(), alias.c_str(), key.get(), certificates[0].get(),
@@ -62,7 +62,7 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
 base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, const std::string& password) {
     const auto certificates = read_certificates(authorities);
     if (certificates.empty())
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "No PEM certificate was found for the truststore");
     STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
     int number = 0;

@@ -6,7 +6,7 @@
 namespace crypto {
 
 /// Returns a request in PEM for the subject and key of `identity`. Every call gives a different signature.
-/// Fails with INVALID_REQUEST if the certificate or the key cannot be read.
+/// Fails with `invalid_argument` if the certificate or the key cannot be read.
 base::Result<std::string> signing_request(const Identity& identity);
 
 } // namespace crypto

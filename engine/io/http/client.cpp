@@ -77,8 +77,7 @@ public:
     base::Result<> prepare(bool shares_connections) {
         const std::string scheme = scheme_and_authority(request_.url).first;
         if (scheme != "http" && scheme != "https")
-            return base::Error(kafka::ErrorCode::network_exception,
-                               "the URL is not a valid http: or https: URL");
+            return base::Error(base::ErrorCategory::network, "the URL is not a valid http: or https: URL");
         if (has_line_break(request_.method) || std::ranges::any_of(request_.headers, [](const auto& header) {
                 return has_line_break(header.first) || has_line_break(header.second);
             }))
@@ -122,8 +121,7 @@ public:
             return std::move(response_);
         }
         if (code == CURLE_OPERATION_TIMEDOUT)
-            return base::Error(kafka::ErrorCode::request_timed_out,
-                               failure("did not respond in time").detail);
+            return base::Error(base::ErrorCategory::timed_out, failure("did not respond in time").detail);
         if (code == CURLE_ABORTED_BY_CALLBACK)
             return failure("was not called: it closed the connection, or is another user's program");
         if (code == CURLE_PEER_FAILED_VERIFICATION)
@@ -134,7 +132,7 @@ public:
     }
 
     base::Error failure(std::string_view what) const {
-        return {kafka::ErrorCode::network_exception, fmt::format("{} {}", host_and_port(request_.url), what)};
+        return {base::ErrorCategory::network, fmt::format("{} {}", host_and_port(request_.url), what)};
     }
 
 private:
@@ -369,7 +367,7 @@ public:
         while (!result_ && !stop.stop_requested()) transfers_.poll();
         if (result_) return *std::exchange(result_, std::nullopt);
         transfers_.remove(0);
-        return base::Error(kafka::ErrorCode::network_exception,
+        return base::Error(base::ErrorCategory::network,
                            fmt::format("the request to {} was cancelled", host_and_port(request.url)));
     }
 
@@ -509,9 +507,9 @@ private:
         client_.streams_.erase(id_);
         const auto callback = std::exchange(callback_, {});
         if (!header)
-            return callback(
-                *outcome_ ? base::Error(kafka::ErrorCode::network_exception, "the response has no header")
-                          : outcome_->error());
+            return callback(*outcome_
+                                ? base::Error(base::ErrorCategory::network, "the response has no header")
+                                : outcome_->error());
         Response response = response_of(std::move(*header));
         response.stream = [self = shared_from_this()](ChunkCallback reader) {
             self->reader_ = std::move(reader);

@@ -1,5 +1,5 @@
 // An HTTP client for http: and https: URLs, built on libcurl. Name lookups and TLS never run on the caller's
-// loop. Errors are NETWORK_EXCEPTION or REQUEST_TIMED_OUT. Their messages name only the host and port,
+// loop. Errors are `network` or `timed_out`. Their messages name only the host and port,
 // because the rest of a URL may be secret. An error status, such as 404, is a response and not an error.
 #pragma once
 

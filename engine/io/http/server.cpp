@@ -53,7 +53,7 @@ Response too_large_response(std::uint64_t limit) {
 }
 
 base::Error stream_error(std::string message) {
-    return {kafka::ErrorCode::network_exception, std::move(message)};
+    return {base::ErrorCategory::network, std::move(message)};
 }
 
 /// Line breaks become spaces, so that a value from a client cannot add a header.
@@ -538,7 +538,7 @@ base::Result<std::unique_ptr<Server>> Server::open(net::Loop& loop, const net::E
     error_code error;
     server->listener_->acceptors = net::open_acceptors(loop.context(), at, error);
     if (error)
-        return base::Error(kafka::ErrorCode::network_exception,
+        return base::Error(base::ErrorCategory::network,
                            fmt::format("{} cannot be opened: {}.", at.text(), error.message()));
     for (tcp::acceptor& acceptor : server->listener_->acceptors) server->listener_->accept(acceptor);
     return server;

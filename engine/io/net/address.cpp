@@ -16,7 +16,7 @@ constexpr std::uint32_t first_block = 19090;
 constexpr std::uint32_t last_block = 60000;
 
 base::Error invalid_address(std::string_view text, std::string_view why) {
-    return {kafka::ErrorCode::invalid_request, fmt::format("\"{}\" is not an address: {}", text, why)};
+    return {base::ErrorCategory::invalid_argument, fmt::format("\"{}\" is not an address: {}", text, why)};
 }
 
 std::string_view trimmed(std::string_view text) {
@@ -119,7 +119,7 @@ base::Result<AddressPlan> plan_addresses(const std::vector<AddressRequest>& requ
         if (!first_endpoint_in_use(plan, can_bind_there)) return plan;
     }
     return base::Error(
-        kafka::ErrorCode::unknown_server_error,
+        base::ErrorCategory::other,
         "No free addresses for the cluster: all ranges from 127.10.0.0/16 up and all port blocks "
         "on 127.0.0.1 are unavailable. Stop other clusters or programs that use these ports.");
 }

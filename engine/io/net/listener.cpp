@@ -32,7 +32,7 @@ base::Error cannot_listen(const Endpoint& endpoint, const boost::system::error_c
         remedy = "too many files are open: raise the limit (ulimit -n)";
     // The error code tells the caller whether the address is merely in use or can never be bound.
     const bool taken = error == boost::asio::error::address_in_use;
-    return {taken ? kafka::ErrorCode::network_exception : kafka::ErrorCode::unknown_server_error,
+    return {taken ? base::ErrorCategory::network : base::ErrorCategory::other,
             fmt::format("Cannot listen on {} ({}); {}.", endpoint.text(), error.message(), remedy)};
 }
 

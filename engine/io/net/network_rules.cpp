@@ -15,7 +15,7 @@ constexpr unsigned bits_of_v4 = 32, bits_of_v6 = 128;
 constexpr std::uint16_t last_port = 65535;
 
 Error invalid_rule(std::string_view rule, std::string_view what) {
-    return {kafka::ErrorCode::invalid_request,
+    return {base::ErrorCategory::invalid_argument,
             fmt::format("The network rule “{}” {}. Expected format: 127.10.0.0/16:9092-9096.", rule, what)};
 }
 

@@ -19,7 +19,7 @@ public:
     /// Returns numeric IPv4 endpoints in order of preference. It is called for each connection.
     using Targets = std::function<std::vector<Endpoint>()>;
 
-    /// Listens on 127.0.0.1 and, if the machine has IPv6, on ::1. Fails with NETWORK_EXCEPTION if either is
+    /// Listens on 127.0.0.1 and, if the machine has IPv6, on ::1. Fails with `network` if either is
     /// in use, because "localhost" would then lead to two different servers.
     static base::Result<std::unique_ptr<PortForwarder>> open(Loop& loop, std::uint16_t port, Targets targets,
                                                              const ForwarderOptions& options = {});

@@ -11,7 +11,7 @@ base::Result<Encoder> Encoder::create(const SchemaSource& source, const SchemaId
     auto parsed = parse_schema(source);
     if (!parsed)
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("Schema {} is invalid: {}", schema_id_text(id), describe(parsed.error())));
     Encoder encoder;
     encoder.schema_ = std::move(*parsed);
@@ -26,13 +26,13 @@ std::vector<std::string> Encoder::message_names() const {
 
 base::Result<> Encoder::select_message(std::string_view name) {
     if (schema_->type() != SchemaType::protobuf)
-        return base::Error(kafka::ErrorCode::invalid_request, "Only a Protobuf schema has messages.");
+        return base::Error(base::ErrorCategory::invalid_argument, "Only a Protobuf schema has messages.");
     const auto& protobuf = static_cast<const ProtobufSchema&>(*schema_);
     const auto found = protobuf.find_message(name);
     // A frame cannot name an imported message.
     if (!found || protobuf.path_of(*found).empty())
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("The schema has no message {}. It has: {}.", name, fmt::join(message_names(), ", ")));
     message_ = *found;
     return {};

@@ -11,7 +11,7 @@ namespace aws_sdk {
 namespace {
 
 base::Error process_error(std::string what) {
-    return {kafka::ErrorCode::sasl_authentication_failed, std::move(what)};
+    return {base::ErrorCategory::unauthenticated, std::move(what)};
 }
 
 base::Result<Credentials> parse_process_output(const std::string& text) {

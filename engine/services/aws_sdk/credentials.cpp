@@ -12,7 +12,7 @@ namespace aws_sdk {
 namespace {
 
 base::Error credentials_error(std::string message) {
-    return {kafka::ErrorCode::sasl_authentication_failed, std::move(message)};
+    return {base::ErrorCategory::unauthenticated, std::move(message)};
 }
 
 base::Error needs_aws_cli(const std::string& profile, std::string_view feature) {

@@ -72,7 +72,7 @@ base::Result<base::JsonObject> call_msk(const ServiceEndpoint& endpoint, const S
     const auto body = call_service(endpoint, request, &credentials, stop);
     if (!body) return body.error();
     if (auto object = base::parse_object(*body)) return std::move(*object);
-    return base::Error(kafka::ErrorCode::network_exception,
+    return base::Error(base::ErrorCategory::network,
                        fmt::format("The response of {} to {} is not JSON. Check the endpoint.",
                                    http::host_and_port(endpoint.url), request.action));
 }
@@ -93,7 +93,7 @@ base::Result<std::vector<base::JsonObject>> list_cluster_infos(const ServiceEndp
         if (token.empty()) return clusters;
     }
     return base::Error(
-        kafka::ErrorCode::network_exception,
+        base::ErrorCategory::network,
         fmt::format("kafka:ListClustersV2 returned more than {} pages. Check the endpoint.", max_pages));
 }
 
@@ -127,7 +127,7 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
     const std::string chosen = region.empty() ? default_region(profile) : region;
     if (chosen.empty())
         return base::Error(
-            kafka::ErrorCode::invalid_config,
+            base::ErrorCategory::invalid_config,
             fmt::format("The AWS profile \"{}\" has no region. Choose a region, or set AWS_REGION.",
                         effective_profile(profile)));
     const auto endpoint = endpoint_of("kafka", chosen, Profiles::load().settings_of(profile));
@@ -152,7 +152,7 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
             call_msk(*endpoint, {"kafka:GetBootstrapBrokers", path, {}, {}}, *credentials, stop);
         if (brokers)
             listing.contexts = contexts_of_cluster(cluster, *brokers, profile, chosen);
-        else if (stop.stop_requested() || brokers.error().code == kafka::ErrorCode::request_timed_out)
+        else if (stop.stop_requested() || brokers.error().is(base::ErrorCategory::timed_out))
             return brokers.error();
         else
             failure = brokers.error();

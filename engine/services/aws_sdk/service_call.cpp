@@ -55,7 +55,7 @@ base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string
     // After a signature mismatch, AWS appends the canonical request, which contains the session token.
     message = message_excerpt(message.substr(0, message.find('\n')));
     const bool is_refusal = response.status == 401 || response.status == 403;
-    return {is_refusal ? kafka::ErrorCode::sasl_authentication_failed : kafka::ErrorCode::network_exception,
+    return {is_refusal ? base::ErrorCategory::unauthenticated : base::ErrorCategory::network,
             fmt::format("{} at {} failed with {}{}{}.{}", action, http::host_and_port(endpoint.url), name,
                         message.empty() ? "" : ": ", message, next_step_for(name, action))};
 }
@@ -63,7 +63,7 @@ base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string
 base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
                                           const Settings& profile) {
     if (region.empty() || region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != region.npos)
-        return base::Error(kafka::ErrorCode::invalid_config,
+        return base::Error(base::ErrorCategory::invalid_config,
                            fmt::format("\"{}\" is not an AWS region. Use a name such as us-east-1.",
                                        message_excerpt(region)));
     std::string variable = "AWS_ENDPOINT_URL_";
@@ -133,7 +133,7 @@ base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const Se
     auto response =
         http::fetch(make_http_request(endpoint, request, credentials, base::SystemClock().wall_ms()), stop);
     if (!response)
-        return base::Error(response.error().code,
+        return base::Error(response.error(),
                            fmt::format("{} failed: {}. Check the region and the network connection.",
                                        request.action, response.error().detail));
     if (response->status / 100 != 2) return error_of_response(endpoint, request.action, *response);

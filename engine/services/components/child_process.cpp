@@ -27,7 +27,7 @@ base::Result<ProcessResult> run_process(const base::CommandLine& command, std::s
         result.exit_code = exit_code.value_or(killed);
         if (exit_code || result.timed_out) return result;
     }
-    return base::Error(kafka::ErrorCode::unknown_server_error, command.arguments.front() + " was cancelled.");
+    return base::Error(base::ErrorCategory::other, command.arguments.front() + " was cancelled.");
 }
 
 } // namespace components

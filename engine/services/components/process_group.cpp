@@ -46,7 +46,7 @@ kill -KILL 0
 )sh";
 
 base::Error start_error(const std::string& program, const std::string& cause) {
-    return {kafka::ErrorCode::unknown_server_error, fmt::format("Cannot start {}: {}.", program, cause)};
+    return {base::ErrorCategory::other, fmt::format("Cannot start {}: {}.", program, cause)};
 }
 
 /// Returns a value for the soft limit RLIMIT_RSS that identifies a program's descendants. Linux does not

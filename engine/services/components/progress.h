@@ -23,7 +23,7 @@ inline ProgressCallback progress_range(const ProgressCallback& whole, double fro
 }
 
 inline base::Error install_error(std::string message) {
-    return {kafka::ErrorCode::unknown_server_error, std::move(message)};
+    return {base::ErrorCategory::other, std::move(message)};
 }
 
 } // namespace components

@@ -19,7 +19,7 @@ base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesy
     if (::mkdtemp(name.data())) return std::unique_ptr<StateFolder>(new StateFolder(name));
     const std::string cause = std::generic_category().message(errno);
     return base::Error(
-        kafka::ErrorCode::kafka_storage_error,
+        base::ErrorCategory::io,
         fmt::format("Cannot create a folder in {}: {}. Check that disk.", parent.string(), cause));
 }
 

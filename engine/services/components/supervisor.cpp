@@ -208,7 +208,7 @@ base::Result<> Supervisor::wait_until_ready(base::Duration timeout, const std::s
     const ProcessStatus& current = state_->status;
     if (state_->changed.wait_for(lock, stop, timeout, [&] { return current.state == ProcessState::running; }))
         return {};
-    return base::Error(kafka::ErrorCode::request_timed_out,
+    return base::Error(base::ErrorCategory::timed_out,
                        current.last_error.empty() ? state_->program.name + " is still starting. Try again."
                                                   : current.last_error);
 }

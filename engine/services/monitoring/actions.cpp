@@ -25,7 +25,7 @@ base::Result<> run_command(const std::string& command, const std::string& messag
     if (result.failure.empty()) return {};
     if (result.timed_out)
         result.failure = "timed out after five seconds: append & to run it in the background";
-    return base::Error(kafka::ErrorCode::unknown_server_error, "its command " + result.failure);
+    return base::Error(base::ErrorCategory::other, "its command " + result.failure);
 }
 
 base::Result<> call_webhook(const std::string& url, const std::string& message) {
@@ -37,9 +37,8 @@ base::Result<> call_webhook(const std::string& url, const std::string& message) 
                                        .discard_body = true});
     if (!response) return response.error();
     if (response->status / 100 == 2) return {};
-    return base::Error(
-        kafka::ErrorCode::network_exception,
-        fmt::format("{} responded with status {}", http::host_and_port(url), response->status));
+    return base::Error(base::ErrorCategory::network, fmt::format("{} responded with status {}",
+                                                                 http::host_and_port(url), response->status));
 }
 
 } // namespace

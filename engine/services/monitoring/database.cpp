@@ -34,7 +34,7 @@ Database::~Database() {
 void Database::check(int code) {
     if (code == SQLITE_OK || code == SQLITE_DONE || error_) return;
     const bool damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
-    error_.emplace(damaged ? kafka::ErrorCode::corrupt_message : kafka::ErrorCode::kafka_storage_error,
+    error_.emplace(damaged ? base::ErrorCategory::corruption : base::ErrorCategory::io,
                    sqlite3_errmsg(handle_));
 }
 

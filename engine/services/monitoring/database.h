@@ -40,7 +40,7 @@ public:
     std::int64_t number(const char* sql, std::initializer_list<Value> values = {});
     /// Runs `write` atomically.
     base::Result<> transaction(const std::function<void()>& write);
-    /// Returns and clears the stored error. CORRUPT_MESSAGE means that the file is damaged.
+    /// Returns and clears the stored error. `corruption` means that the file is damaged.
     base::Result<> outcome();
     /// Returns the number of bytes in use.
     std::int64_t used();

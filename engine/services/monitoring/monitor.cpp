@@ -188,14 +188,15 @@ api::ResponseBody Monitor::handle_command(const api::DescribeTraffic& request) {
 
 api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {
     if (!recorder_.is_running())
-        return api::Failed{kafka::ErrorCode::invalid_request, "The cluster is not running. Start it first."};
+        return api::Failed{base::ErrorCategory::invalid_argument,
+                           "The cluster is not running. Start it first."};
     if (request.topic.find('/') != std::string::npos)
-        return api::Failed{kafka::ErrorCode::invalid_request, "There is no such topic."};
+        return api::Failed{base::ErrorCategory::invalid_argument, "There is no such topic."};
     auto response = read_log_files(
         cluster_.disk,
         recorder_.folder() / fmt::format("broker-{}/{}-{}", request.broker, request.topic, request.partition),
         request);
-    if (!response) return api::Failed{response.error().code, response.error().detail};
+    if (!response) return api::Failed{response.error()};
     if (const auto broker = aggregator_.brokers().find(request.broker); broker != aggregator_.brokers().end())
         if (const auto replica = broker->second.replicas.find({request.topic, request.partition});
             replica != broker->second.replicas.end())

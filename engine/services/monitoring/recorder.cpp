@@ -16,12 +16,8 @@ using RecorderCommands = base::TypeList<api::ReadSeries, api::DescribeMonitoring
                                         api::SetLogLevel, api::DeliverLogs, api::ReadLogs>;
 
 api::Failed refused(std::string why) {
-    return {kafka::ErrorCode::invalid_request, std::move(why)};
+    return {base::ErrorCategory::invalid_argument, std::move(why)};
 }
-api::Failed refused(const base::Error& error) {
-    return {error.code, error.detail};
-}
-
 } // namespace
 
 std::vector<api::Approval> approvals_needed(const api::MonitoringSettings& settings, const fs::path& folder) {
@@ -144,7 +140,7 @@ void Recorder::flush_stores(bool everything) {
               kept ? "" : fmt::format("Cannot store metrics and logs in {}: {}.", file, kept.error().detail));
     if (!kept) {
         stores_.reset();
-        if (kept.error().code != kafka::ErrorCode::corrupt_message) return;
+        if (!kept.error().is(base::ErrorCategory::corruption)) return;
         base::log::warn("cluster", "Renamed {0} to {0}.damaged: metrics and logs start empty", file);
         for (const char* part : {"", "-wal", "-shm"})
             (void)cluster_.disk.rename(file + part, file + ".damaged" + part);
@@ -261,8 +257,8 @@ base::Result<> Recorder::load_settings() {
         const auto text = storage::read_private_file(file);
         read = text ? metrics::parse_settings(*text) : text.error();
         if (text && !read)
-            read = base::Error(read.error().code, fmt::format("{}: {} Fix or delete the file.", file.string(),
-                                                              read.error().detail));
+            read = base::Error(read.error(), fmt::format("{}: {} Fix or delete the file.", file.string(),
+                                                         read.error().detail));
     }
     set_error("settings", read ? "" : "Alarms and log settings were not read. " + read.error().detail);
     apply(read ? std::move(*read) : settings_);
@@ -292,20 +288,20 @@ Recorder::change_settings(const std::function<std::string(api::MonitoringSetting
         return refused("The cluster has no data folder yet: start it first.");
     std::optional<storage::DirectoryLock> lock;
     if (run_.shared) lock.emplace(run_.folder);
-    if (const auto loaded = load_settings(); !loaded) return refused(loaded.error());
+    if (const auto loaded = load_settings(); !loaded) return api::Failed(loaded.error());
     api::MonitoringSettings wanted = settings_;
     if (std::string problem = change(wanted); !problem.empty()) return refused(std::move(problem));
     const std::string text = metrics::print_settings(wanted);
     if (text.size() > 512 << 10) return refused("The alarm definitions exceed the limit of 512 KiB.");
-    if (const auto again = metrics::parse_settings(text); !again) return refused(again.error());
+    if (const auto again = metrics::parse_settings(text); !again) return api::Failed(again.error());
     if (const auto written = storage::write_private_file(run_.folder / settings_name, text); !written)
-        return refused(written.error());
+        return api::Failed(written.error());
     apply(std::move(wanted));
     return api::Done{};
 }
 
 api::ResponseBody Recorder::handle_command(const api::DescribeMonitoring&) {
-    if (const auto loaded = load_settings(); !loaded) return refused(loaded.error());
+    if (const auto loaded = load_settings(); !loaded) return api::Failed(loaded.error());
     if (run_.shared && !running_) follow();
     api::MonitoringResponse response{settings_};
     for (const metrics::AlarmEvaluator& evaluator : evaluators_)
@@ -358,8 +354,7 @@ api::ResponseBody Recorder::handle_command(const api::SetOpenMonitoring& command
     });
     const auto error = errors_.find("ports");
     if (error == errors_.end() || !changed.is<api::Done>()) return changed;
-    return api::Failed{kafka::ErrorCode::network_exception,
-                       error->second + ". It is opened as soon as it is free."};
+    return api::Failed{base::ErrorCategory::network, error->second + ". It is opened as soon as it is free."};
 }
 
 api::ResponseBody Recorder::handle_command(const api::SetLogLevel& command) {
@@ -377,7 +372,7 @@ api::ResponseBody Recorder::handle_command(const api::DeliverLogs& command) {
     if (!command.folder.empty() && !command.folder.starts_with('/'))
         return refused("The folder must be an absolute path.");
     if (running_) flush_stores(false);
-    if (const auto first = deliver(command.folder); !first) return refused(first.error());
+    if (const auto first = deliver(command.folder); !first) return api::Failed(first.error());
     set_error("delivery", {});
     api::ResponseBody changed = change_settings([&](api::MonitoringSettings& settings) {
         settings.log_folder = command.folder;

@@ -16,9 +16,7 @@ bool is_transient(kafka::ErrorCode code) {
 
 void throw_error(const base::Error& error, std::string_view action) {
     const std::string_view name = kafka::name(error.code);
-    std::string_view detail = error.detail;
-    if (detail.ends_with('.')) detail.remove_suffix(1);
-    throw CopyError{fmt::format("Cannot {}: {} ({}).{}", action, detail, name,
+    throw CopyError{fmt::format("Cannot {}: {}.{}", action, error.with_name(),
                                 name.ends_with("AUTHORIZATION_FAILED")
                                     ? " Grant the permission, and run the copy again."
                                     : ""),

@@ -8,8 +8,8 @@
 
 namespace s3 {
 
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -47,7 +47,7 @@ Result<BucketAddress> bucket_address(const std::string& bucket, const api::Remot
     if (bucket.size() < 3 || bucket.size() > 63 ||
         bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") != bucket.npos)
         return base::Error(
-            ErrorCode::invalid_config,
+            ErrorCategory::invalid_config,
             fmt::format(
                 "{:?} is not a bucket name. Use 3 to 63 lower-case letters, digits, hyphens and dots.",
                 bucket));
@@ -63,7 +63,7 @@ Result<BucketAddress> bucket_address(const std::string& bucket, const api::Remot
     }
     if (!(url.starts_with("http://") || url.starts_with("https://")) || url.find_first_of("@?# ") != url.npos)
         return base::Error(
-            ErrorCode::invalid_config,
+            ErrorCategory::invalid_config,
             "The S3 endpoint must be a URL without credentials, such as http://localhost:9000.");
     const std::string style = aws_sdk::setting(profile, "s3.addressing_style");
     const bool is_amazon = url.ends_with(".amazonaws.com") || url.ends_with(".amazonaws.com.cn");
@@ -121,14 +121,14 @@ http::ClientRequest BucketClient::signed_request(const BucketRequest& request,
 }
 
 base::Error BucketClient::failure(const std::string& key, const std::string& cause) const {
-    return {ErrorCode::kafka_storage_error, url_of(key) + ": " + cause};
+    return {ErrorCategory::io, url_of(key) + ": " + cause};
 }
 
 base::Error BucketClient::error_of(const BucketRequest& request, const http::ClientResponse& response) const {
     // Any other 404, such as that of a missing bucket or a proxy, says nothing about the object.
     const std::string code = aws_sdk::xml_text(response.body, "Code");
     if (response.status == 404 && code == "NoSuchKey" && !request.key.empty())
-        return {ErrorCode::resource_not_found, url_of(request.key) + " does not exist"};
+        return {ErrorCategory::not_found, url_of(request.key) + " does not exist"};
     std::string message = aws_sdk::error_of_response(address_.endpoint, request.action, response).detail;
     std::string region(http::header_value(response.headers, "x-amz-bucket-region"));
     if (region.empty()) region = aws_sdk::xml_text(response.body, "Region");

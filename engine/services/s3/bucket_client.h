@@ -16,7 +16,7 @@ struct BucketAddress {
 };
 
 /// Amazon S3 gets virtual-hosted style and other servers get path style, unless the profile sets
-/// `addressing_style`. Fails with INVALID_CONFIG.
+/// `addressing_style`. Fails with `invalid_config`.
 base::Result<BucketAddress> bucket_address(const std::string& bucket, const api::RemoteStoreConfig& config);
 
 struct BucketRequest {
@@ -38,7 +38,7 @@ public:
     BucketClient(BucketAddress address, const std::string& profile);
 
     /// Retries after network errors, throttling, server errors and refused credentials. Fails with
-    /// RESOURCE_NOT_FOUND for NoSuchKey, and otherwise with KAFKA_STORAGE_ERROR.
+    /// `not_found` for NoSuchKey, and otherwise with `io`.
     base::Result<http::ClientResponse> send(const BucketRequest& request, const std::stop_token& stop);
     /// Returns "s3://BUCKET/KEY".
     std::string url_of(const std::string& key) const { return "s3://" + address_.name + '/' + key; }

@@ -10,8 +10,8 @@
 namespace s3 {
 
 using aws_sdk::xml_text;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 using remote_storage::check_object_key;
 using remote_storage::ObjectInfo;
 using remote_storage::ObjectSource;
@@ -211,7 +211,7 @@ Result<> S3Store::remove(const std::string& key, std::stop_token stop) {
     // The object goes last, so that a listing still finds the key if the aborts fail.
     if (auto aborted = abort_uploads(prefix_ + key, stop); !aborted) return aborted;
     const auto removed = client_.send({"s3:DeleteObject", "DELETE", prefix_ + key}, stop);
-    return removed || removed.error().code == ErrorCode::resource_not_found ? Result<>() : removed.error();
+    return removed || removed.error().is(ErrorCategory::not_found) ? Result<>() : removed.error();
 }
 
 } // namespace
@@ -223,7 +223,7 @@ Result<std::shared_ptr<remote_storage::ObjectStore>> open_store(const api::Remot
     const std::string bucket = path.substr(0, path.find('/')), prefix = path.substr(bucket.size() + 1);
     if (!check_object_key(prefix) || prefix.starts_with(' '))
         return base::Error(
-            ErrorCode::invalid_config,
+            ErrorCategory::invalid_config,
             fmt::format("{:?} has an invalid prefix. Use a location such as s3://BUCKET/kafka.",
                         config.location));
     auto address = bucket_address(bucket, config);

@@ -8,7 +8,7 @@
 namespace s3 {
 
 /// Returns the store whose objects are below `folder` in the configured location. It reads the AWS profile
-/// and sends no request. Fails with INVALID_CONFIG if a setting is malformed. REQUIRES: config.is_s3().
+/// and sends no request. Fails with `invalid_config` if a setting is malformed. REQUIRES: config.is_s3().
 base::Result<std::shared_ptr<remote_storage::ObjectStore>> open_store(const api::RemoteStoreConfig& config,
                                                                       const std::string& folder);
 

@@ -14,14 +14,14 @@ namespace workload {
 
 using api::LoadGeneratorAction;
 using api::LoadGeneratorState;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
 constexpr std::size_t max_generators = 100;
 
 base::Error invalid_generator_error(std::string message) {
-    return {ErrorCode::invalid_request, std::move(message)};
+    return {ErrorCategory::invalid_argument, std::move(message)};
 }
 
 std::string validate_plan(const api::ProducerPlan& plan) {

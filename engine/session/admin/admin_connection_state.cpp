@@ -9,7 +9,7 @@
 namespace admin {
 
 base::Error connection_closed() {
-    return {kafka::ErrorCode::operation_not_attempted, "The cluster was stopped."};
+    return {base::ErrorCategory::aborted, "The cluster was stopped."};
 }
 
 ConnectionState::ConnectionState(net::Loop& owner, const base::Clock& clock, client::ClusterOptions options,
@@ -21,7 +21,7 @@ void ConnectionState::finish(api::RequestId request_id, api::ResponseBody body) 
 }
 
 void ConnectionState::fail(api::RequestId request_id, const base::Error& error) {
-    finish(request_id, api::Failed{error.code, error.detail});
+    finish(request_id, api::Failed{error});
 }
 
 void ConnectionState::spawn(client::Awaitable<void> task) {

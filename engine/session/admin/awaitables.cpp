@@ -12,7 +12,8 @@ struct RecordLookup {
     explicit RecordLookup(const boost::asio::any_io_executor& executor) : timer(executor) {}
     boost::asio::steady_timer timer; ///< Cancelled when the scan has finished.
     std::vector<client::ScanRecord> records;
-    std::optional<base::Error> failure = base::Error(kafka::ErrorCode::request_timed_out);
+    std::optional<base::Error> failure =
+        base::Error(base::ErrorCategory::timed_out, "The request timed out.");
 };
 
 } // namespace

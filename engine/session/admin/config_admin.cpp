@@ -68,7 +68,7 @@ config_of_any_broker(client::ClusterClient& client) {
     const std::vector<std::string> no_topics;
     const auto known = co_await client.metadata(no_topics);
     if (!known) co_return known.error();
-    base::Error last(kafka::ErrorCode::broker_not_available, "No broker can be reached.");
+    base::Error last(base::ErrorCategory::unavailable, "No broker can be reached.");
     for (const client::Node& node : known->nodes) {
         auto configs = co_await client.describe_config(client::ConfigResource::broker(node.id));
         if (configs) co_return std::move(*configs);

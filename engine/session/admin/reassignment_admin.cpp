@@ -36,7 +36,7 @@ base::Result<> check_assignments(const client::Metadata& metadata, const Reassig
                                       topic->partitions[index].replicas == move.replicas))
             continue;
         return base::Error(
-            kafka::ErrorCode::operation_not_attempted,
+            base::ErrorCategory::aborted,
             fmt::format(
                 "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
                 move.topic, move.partition));
@@ -91,7 +91,7 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
                             "*.replication.throttled.* configs of the brokers and topics.",
                             removed.error().detail);
             base::log::warn("cluster", "{}", message);
-            if (result) result = base::Error(removed.error().code, message);
+            if (result) result = base::Error(removed.error(), message);
         }
     }
     if (!connection->unfinished.contains(request_id)) co_return;

@@ -103,7 +103,7 @@ base::Result<> check_no_throttle_config(const base::Result<std::vector<client::T
             keys += ' ' + config.name;
     if (keys.empty()) return {};
     return base::Error(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         fmt::format(
             "Nothing was changed, because {0} already has a replication throttle, which "
             "would be lost. Reassign without a throttle, or wait for the other "

@@ -42,7 +42,7 @@ Awaitable<void> produce(ConnectionPtr connection, api::RequestId request_id, api
         const auto produced =
             co_await connection->client.produce_one(std::move(record), &response.may_be_written);
         if (!produced) {
-            response.failure = api::Failed{produced.error().code, produced.error().detail};
+            response.failure = api::Failed{produced.error()};
             connection->finish(request_id, response);
             co_return;
         }
@@ -67,7 +67,7 @@ Awaitable<void> produce_all(ConnectionPtr connection, api::RequestId request_id,
     const client::ProduceAllResult all = co_await connection->client.produce_all(std::move(records));
     response.done = static_cast<std::int32_t>(all.written);
     response.offset = all.first_offset;
-    if (all.failure) response.failure = api::Failed{all.failure->code, all.failure->detail};
+    if (all.failure) response.failure = api::Failed{*all.failure};
     connection->finish(request_id, std::move(response));
 }
 
@@ -127,7 +127,7 @@ api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* sche
     response.bytes_read = page.bytes_read;
     response.finished = page.finished;
     response.cancelled = page.cancelled;
-    if (page.failure) response.failure = api::Failed{page.failure->code, page.failure->detail};
+    if (page.failure) response.failure = api::Failed{*page.failure};
     response.next = to_api(page.next);
     response.ends = to_api(page.ends);
     if (!schemas) return response;
@@ -206,7 +206,7 @@ void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, con
     if (found != connection->scans.end())
         found->second->cancel();
     else // A repeating produce stops when its request is finished.
-        connection->finish(command.scan, api::Failed{kafka::ErrorCode::operation_not_attempted, "Stopped."});
+        connection->finish(command.scan, api::Failed{base::ErrorCategory::aborted, "Stopped."});
     connection->finish(request_id, api::Done{});
 }
 

@@ -58,7 +58,7 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
     const std::vector<std::string> no_topics;
     const auto known = co_await client.metadata(no_topics);
     if (!known) co_return known.error();
-    base::Error last(kafka::ErrorCode::broker_not_available, "No broker can be reached.");
+    base::Error last(base::ErrorCategory::unavailable, "No broker can be reached.");
     std::optional<security::Authorizer::Settings> closed;
     for (const client::Node& node : known->nodes) {
         const auto configs = co_await client.describe_config(client::ConfigResource::broker(node.id));

@@ -1,6 +1,6 @@
 #pragma once
 // The settings of a context as a typed struct, whether its keys are Java's or librdkafka's. README.md lists
-// the keys. Pure; any thread. Errors are INVALID_CONFIG; they name the property and never contain a secret.
+// the keys. Pure; any thread. Errors are `invalid_config`; they name the property and never contain a secret.
 
 #include "api/contexts/context.h"
 #include "base/clock.h"

@@ -100,7 +100,7 @@ base::Result<> require_context(const fs::path& folder, const std::string& name) 
     std::error_code ignored;
     if (!folder.empty() && is_valid_name(name) && fs::exists(context_path(folder, name), ignored)) return {};
     const std::vector<std::string> known = context_names(folder, ignored);
-    return base::Error(kafka::ErrorCode::resource_not_found,
+    return base::Error(base::ErrorCategory::not_found,
                        fmt::format("There is no context \"{}\". {}", name,
                                    known.empty()
                                        ? "Add it with `ripariumctl context add`."
@@ -327,7 +327,7 @@ base::Result<> ContextStore::remove(const std::string& name) const {
     if (!error && file) delete_secrets(folder_, file->secrets);
     if (!error) fs::remove_all(state_folder(name), error);
     if (!error) return {};
-    return base::Error(kafka::ErrorCode::kafka_storage_error,
+    return base::Error(base::ErrorCategory::io,
                        fmt::format("Cannot remove all files of context \"{}\": {}.", name, error.message()));
 }
 

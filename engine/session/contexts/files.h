@@ -8,7 +8,7 @@
 namespace contexts {
 
 inline base::Error config_error(std::string message) {
-    return {kafka::ErrorCode::invalid_config, std::move(message)};
+    return {base::ErrorCategory::invalid_config, std::move(message)};
 }
 
 /// Refuses a file above 4 MiB, and anything but a regular file unless `allow_pipe` is set, because a pipe or

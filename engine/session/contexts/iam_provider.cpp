@@ -20,17 +20,15 @@ base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const aws_sdk::Cre
                                                               const std::stop_token& stop) {
     const auto credentials = aws_sdk::resolve_credentials(source, stop);
     if (!credentials) {
-        const bool transient = kafka::retriable(credentials.error().code);
-        return base::Error(transient ? credentials.error().code
-                                     : kafka::ErrorCode::sasl_authentication_failed,
-                           credentials.error().detail);
+        if (kafka::retriable(credentials.error().code)) return credentials.error();
+        return base::Error(base::ErrorCategory::unauthenticated, credentials.error().detail);
     }
     const base::TimestampMs now = base::SystemClock().wall_ms();
     if (!credentials->expires_ms)
         return AwsCredentialCache::Entry{*credentials, now + aws_refresh_ms, now + 2 * aws_refresh_ms};
     const base::TimestampMs expiry = *credentials->expires_ms;
     if (expiry <= now)
-        return base::Error(kafka::ErrorCode::sasl_authentication_failed,
+        return base::Error(base::ErrorCategory::unauthenticated,
                            "The AWS credentials have expired. Renew them, for example with `aws sso login`.");
     // A session is renewed after 85% of the credentials' remaining life, so by then new ones must be due.
     return AwsCredentialCache::Entry{*credentials, expiry - std::max(aws_refresh_ms, (expiry - now) / 5),

@@ -10,7 +10,7 @@ namespace contexts {
 namespace {
 
 base::Error unsupported_by_librdkafka(std::string_view what, std::string_view next_step) {
-    return {kafka::ErrorCode::invalid_config,
+    return {base::ErrorCategory::invalid_config,
             fmt::format("Load generators cannot connect with {}. {}", what, next_step)};
 }
 

@@ -13,7 +13,7 @@ struct LibrdkafkaConnection {
     std::vector<std::pair<std::string, std::string>> security;
 };
 
-/// Fails with INVALID_CONFIG for a SOCKS5 proxy, IAM, OAUTHBEARER and delegation tokens.
+/// Fails with `invalid_config` for a SOCKS5 proxy, IAM, OAUTHBEARER and delegation tokens.
 /// REQUIRES: `context` includes its secrets.
 base::Result<LibrdkafkaConnection> librdkafka_settings(const api::Context& context);
 

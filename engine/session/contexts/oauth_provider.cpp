@@ -57,11 +57,11 @@ base::Error token_refusal(const std::string& server, int status, const base::Jso
     std::string code = base::text_at(body, "error");
     code = code.empty() || code.size() > 40 || !is_visible_ascii(code) ? "" : ", " + code;
     if (status >= 500 || status == 429)
-        return {kafka::ErrorCode::network_exception,
+        return {base::ErrorCategory::network,
                 fmt::format("The token endpoint {} is unavailable (HTTP {}{}). Try again later.", server,
                             status, code)};
     return {
-        kafka::ErrorCode::sasl_authentication_failed,
+        base::ErrorCategory::unauthenticated,
         fmt::format("The token endpoint {} issued no token (HTTP {}{}). Check its URL, the client ID, the "
                     "client secret and the scope.",
                     server, status, code)};
@@ -71,7 +71,7 @@ base::Result<TokenCache::Entry> fetch_token(const http::ClientRequest& request, 
     const base::TimestampMs now = base::SystemClock().wall_ms();
     const auto response = http::fetch(request, stop);
     if (!response)
-        return base::Error(response.error().code,
+        return base::Error(response.error(),
                            "The token endpoint cannot be reached: " + response.error().detail);
     const base::JsonObject body = base::parse_object(response->body).value_or(base::JsonObject());
     const std::string token = base::text_at(body, "access_token");

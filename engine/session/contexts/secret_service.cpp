@@ -35,7 +35,7 @@ ToolResult run_secret_tool(std::vector<std::string> words, std::string_view inpu
 }
 
 base::Error keyring_error(std::string_view action, const ToolResult& result, std::string_view fix) {
-    return {kafka::ErrorCode::kafka_storage_error,
+    return {base::ErrorCategory::io,
             fmt::format(
                 "Cannot {} the keyring: {}. {}", action,
                 result.complaint.empty() ? "it is locked, or the entry was deleted" : result.complaint, fix)};

@@ -70,6 +70,11 @@ public:
               : void()),
          ...);
     }
+    void transfer(api::Failed& failed) {
+        transfer(failed.code);
+        transfer(failed.is_kafka_error);
+        transfer(failed.detail);
+    }
     void transfer(api::Command& command);
     void transfer(api::ResponseBody& response);
     void transfer(api::FeatureRows& rows);

@@ -34,7 +34,7 @@ api::RequestId ServedCluster::submit(api::Command command) {
             return feed_.respond(request_id, std::move(*known));
         if (!pipe_)
             return feed_.respond(request_id,
-                                 api::Failed{kafka::ErrorCode::broker_not_available, disconnect_reason_});
+                                 api::Failed{base::ErrorCategory::unavailable, disconnect_reason_});
         pending_requests_[request_id] = command.is<api::StopCluster>();
         std::string message = encode(IpcRequest{request_id, std::move(command)});
         handshake_done_ ? pipe_->send(message) : queued_.push_back(std::move(message));
@@ -123,10 +123,9 @@ void ServedCluster::disconnect(std::string why, api::ClusterState state) {
         feed_.event(api::ClusterStateChanged{state, disconnect_reason_}, base::SystemClock().wall_ms());
     }
     for (const auto& [request_id, stops] : std::exchange(pending_requests_, {}))
-        feed_.respond(request_id,
-                      stops && state == api::ClusterState::stopped
-                          ? api::ResponseBody(api::Done{})
-                          : api::Failed{kafka::ErrorCode::broker_not_available, disconnect_reason_});
+        feed_.respond(request_id, stops && state == api::ClusterState::stopped
+                                      ? api::ResponseBody(api::Done{})
+                                      : api::Failed{base::ErrorCategory::unavailable, disconnect_reason_});
 }
 
 } // namespace ipc

@@ -46,7 +46,7 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
         return respond(
             global_id(request.request_id),
             api::Failed{
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 "The process that serves the cluster cannot read this request, or a schema that it names."});
     if (auto* cancel = request.command.get_if<api::CancelScan>()) cancel->scan = global_id(cancel->scan);
     if (auto* pause = request.command.get_if<api::PauseScan>()) pause->scan = global_id(pause->scan);

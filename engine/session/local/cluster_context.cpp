@@ -26,7 +26,7 @@ router::Precondition ClusterContext::when_running() const {
 }
 
 base::Result<> ClusterContext::check_stopped() const {
-    if (fleet) return base::Error(kafka::ErrorCode::invalid_request, "Stop the cluster first.");
+    if (fleet) return base::Error(base::ErrorCategory::invalid_argument, "Stop the cluster first.");
     return {};
 }
 
@@ -48,7 +48,7 @@ base::Result<> ClusterContext::save_topology() {
 
 base::Result<> ClusterContext::change_layout(const std::function<void(api::ClusterLayout&)>& change) {
     if (fleet && row.state != api::ClusterState::running)
-        return base::Error(kafka::ErrorCode::operation_not_attempted,
+        return base::Error(base::ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
     // A link would redirect the lock files, and any approval that the caller grants.
     if (auto safe = fleet ? base::Result<>() : check_symlinks(data_dir.path()); !safe) return safe;

@@ -25,7 +25,7 @@ struct ClusterContext {
 
     /// A precondition that fails unless the cluster is running.
     router::Precondition when_running() const;
-    /// Fails with INVALID_REQUEST while any node exists.
+    /// Fails with `invalid_argument` while any node exists.
     base::Result<> check_stopped() const;
 
     /// The configuration that `broker` runs with. It differs from the plan until the broker has restarted.

@@ -93,7 +93,7 @@ bool is_issued_certificate(std::string_view name) {
 }
 
 base::Error deletion_error(const fs::path& path, const std::error_code& error) {
-    return {kafka::ErrorCode::kafka_storage_error,
+    return {base::ErrorCategory::io,
             fmt::format("Cannot delete {}: {}. Check its permissions, then delete the cluster again.",
                         path.string(), error.message())};
 }
@@ -175,12 +175,12 @@ delete_cluster_files(const fs::path& document, const fs::path& data_dir, const A
     std::error_code error;
     if (fs::is_symlink(folder, error))
         return base::Error(
-            kafka::ErrorCode::policy_violation,
+            base::ErrorCategory::refused,
             fmt::format("The data folder {} is a symbolic link, so nothing was deleted. Delete "
                         "its target and the link yourself.",
                         folder.string()));
     if (fs::exists(document, error) && (!fs::is_regular_file(document, error) || !load_document(document)))
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is not a valid cluster file, so nothing was deleted. Delete the "
                                        "cluster without its cluster file.",
                                        document.string()));

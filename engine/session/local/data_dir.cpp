@@ -25,7 +25,7 @@ base::Result<> DataDir::prepare() {
         std::error_code error;
         std::string name = (fs::temp_directory_path(error) / "riparium-XXXXXX").string();
         if (error || ::mkdtemp(name.data()) == nullptr)
-            return base::Error(ErrorCode::kafka_storage_error,
+            return base::Error(base::ErrorCategory::io,
                                "Cannot create a temporary folder. Specify a data folder for the cluster.");
         path_ = name;
         return {};
@@ -116,7 +116,7 @@ base::Result<std::size_t> DataDir::controllers() const {
     }
     if (missing.empty() || 2 * missing.size() < known || !had_metadata()) return known;
     return base::Error(
-        ErrorCode::kafka_storage_error,
+        base::ErrorCategory::io,
         fmt::format("{} {} missing in {}, and with most controllers' folders gone the cluster's metadata is "
                     "lost. Put them back, or choose an empty data folder.",
                     fmt::join(missing, ", "), missing.size() == 1 ? "is" : "are", path_.string()));

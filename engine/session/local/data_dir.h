@@ -27,7 +27,7 @@ public:
 
     /// Creates the folder if it is missing.
     base::Result<> prepare();
-    /// Takes exclusive use of the folder. Fails at once with KAFKA_STORAGE_ERROR if a cluster, one of its
+    /// Takes exclusive use of the folder. Fails at once with `io` if a cluster, one of its
     /// nodes or an offline operation uses it, in this process or another. A folder that does not exist is not
     /// locked.
     base::Result<DataDirLock> lock() const;

@@ -67,7 +67,7 @@ void Lifecycle::start(api::RequestId request_id, const api::StartCluster& comman
     const api::ClusterState state = cluster_.row.state;
     if (state == api::ClusterState::running) return cluster_.responder.respond(request_id, api::Done{});
     if (state == api::ClusterState::stopping)
-        return cluster_.responder.fail(request_id, ErrorCode::operation_not_attempted,
+        return cluster_.responder.fail(request_id, base::ErrorCategory::aborted,
                                        "The cluster is still stopping. Start it again in a moment.");
     start_requests_.push_back(request_id);
     if (state == api::ClusterState::starting) return;
@@ -103,7 +103,7 @@ base::Result<> Lifecycle::prepare() {
         if (const auto prepared = service->prepare(); !prepared) return prepared;
     cluster_.publish_row();
     if (const auto& taken = cluster_.addresses.occupied_endpoint)
-        return base::Error(ErrorCode::network_exception,
+        return base::Error(base::ErrorCategory::network,
                            fmt::format("{} belongs to this cluster, and another program listens there. Stop "
                                        "that program, or start the cluster at new addresses.",
                                        taken->text()));
@@ -259,11 +259,11 @@ void Lifecycle::finish_stop() {
     if (!failed) cluster_.data_dir.remove_if_temporary();
     data_dir_lock_ = {};
     cluster_.clear_addresses();
-    cluster_.row.addresses_taken = start_error.code == ErrorCode::network_exception;
+    cluster_.row.addresses_taken = start_error.is(base::ErrorCategory::network);
     set_state(failed ? api::ClusterState::failed : api::ClusterState::stopped,
               failed ? start_error.detail : "");
     for (const api::RequestId request_id : std::exchange(start_requests_, {}))
-        cluster_.responder.fail(request_id, start_error.code, start_error.detail);
+        cluster_.responder.fail(request_id, start_error);
     for (const api::RequestId request_id : std::exchange(stop_requests_, {}))
         cluster_.responder.respond(request_id, api::Done{});
     failure_.reset();

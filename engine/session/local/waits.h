@@ -48,7 +48,7 @@ private:
 };
 
 inline base::Error cluster_stopped() {
-    return {kafka::ErrorCode::operation_not_attempted, "The cluster was stopped."};
+    return {base::ErrorCategory::aborted, "The cluster was stopped."};
 }
 
 } // namespace local

@@ -15,7 +15,7 @@ using Precondition = std::function<base::Result<>()>;
 
 /// The error of a command that needs a running cluster.
 inline base::Error not_running() {
-    return {kafka::ErrorCode::broker_not_available, "The cluster is not running. Start it first."};
+    return {base::ErrorCategory::unavailable, "The cluster is not running. Start it first."};
 }
 
 class CommandRouter {
@@ -61,7 +61,7 @@ public:
         return handles(typeid(C));
     }
 
-    /// Runs the command's handler. A command without one fails with UNSUPPORTED_VERSION.
+    /// Runs the command's handler. A command without one fails with `not_supported`.
     void dispatch(api::RequestId request_id, api::Command command);
 
 private:

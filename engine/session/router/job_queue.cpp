@@ -75,7 +75,7 @@ void JobQueue::post(Task task, std::string key) {
 void JobQueue::run(api::RequestId request_id, Job job, std::string key) {
     constexpr std::size_t max_unfinished = 10'000;
     if (unfinished_.size() >= max_unfinished)
-        return responder_.fail(request_id, kafka::ErrorCode::request_timed_out,
+        return responder_.fail(request_id, base::ErrorCategory::timed_out,
                                "Too many requests are waiting for the server. Try again later.");
     Task task = [this, request_id, work = std::move(job),
                  cancelled = unfinished_[request_id]](const std::stop_token& closed) mutable {
@@ -96,7 +96,7 @@ void JobQueue::cancel(api::RequestId request_id) {
 void JobQueue::fail_all(const std::string& message) {
     threads_.reset();
     for (const auto& request : std::exchange(unfinished_, {}))
-        responder_.fail(request.first, kafka::ErrorCode::operation_not_attempted, message);
+        responder_.fail(request.first, base::ErrorCategory::aborted, message);
 }
 
 } // namespace router

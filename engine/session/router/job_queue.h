@@ -29,7 +29,7 @@ public:
 
     /// Requests a stop of the request's job, if it has one. The job still responds.
     void cancel(api::RequestId request_id);
-    /// Cancels all work, joins the threads and fails the requests with OPERATION_NOT_ATTEMPTED.
+    /// Cancels all work, joins the threads and fails the requests with `aborted`.
     void fail_all(const std::string& message);
 
 private:
@@ -45,7 +45,7 @@ private:
 
 template <class T>
 api::ResponseBody response_of(base::Result<T> result) {
-    if (!result) return api::Failed{result.error().code, result.error().detail};
+    if (!result) return api::Failed{result.error()};
     if constexpr (std::is_void_v<T>)
         return api::Done{};
     else

@@ -15,7 +15,7 @@ void PlanRunner::append(api::RequestId request_id, Stage stage) {
 std::optional<api::RequestId> PlanRunner::cancel(api::RequestId request_id) {
     const auto cancelled = runs_.extract(request_id);
     if (!cancelled) return std::nullopt;
-    responder_.fail(request_id, kafka::ErrorCode::operation_not_attempted, "Stopped.");
+    responder_.fail(request_id, base::ErrorCategory::aborted, "Stopped.");
     return cancelled.mapped().current;
 }
 

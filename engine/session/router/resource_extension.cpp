@@ -12,10 +12,10 @@ namespace {
 base::Result<> check_applicable(const api::PlanResponse& plan, const api::ApplyResources& command) {
     for (const api::ResourceChange& change : plan.changes) {
         if (change.action == api::ResourceChange::Action::impossible)
-            return base::Error(kafka::ErrorCode::invalid_request, change.note);
+            return base::Error(base::ErrorCategory::invalid_argument, change.note);
         if (api::deletes_something(change) && command.confirmed &&
             std::ranges::count(*command.confirmed, change) == 0)
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("The cluster has changed since the plan was made: {} {} would now "
                                            "be pruned. Review the new plan.",
                                            api::resource_type_name(change.type), change.name));
@@ -72,7 +72,7 @@ void ResourceExtension::plan_own_steps(const RunPtr& run, api::RequestId stage) 
 
 void ResourceExtension::schedule_own_steps(const RunPtr& run, api::RequestId stage,
                                            const base::Result<Plan>& planned) {
-    if (!planned) return responder_.fail(stage, planned.error().code, planned.error().detail);
+    if (!planned) return responder_.fail(stage, planned.error());
     api::ClusterResources& resources = run->command.resources;
     std::ranges::copy(planned->retained_topics, std::back_inserter(resources.retained_topics));
     std::ranges::sort(resources.retained_topics);

@@ -18,11 +18,15 @@ void Responder::respond(api::RequestId request_id, api::ResponseBody body) {
 
 void Responder::respond(api::RequestId request_id, const base::Result<>& result) {
     if (result) return respond(request_id, api::Done{});
-    fail(request_id, result.error().code, result.error().detail);
+    fail(request_id, result.error());
 }
 
-void Responder::fail(api::RequestId request_id, kafka::ErrorCode code, std::string message) {
-    respond(request_id, api::Failed{code, std::move(message)});
+void Responder::fail(api::RequestId request_id, base::Error error) {
+    respond(request_id, api::ResponseBody(api::Failed(std::move(error))));
+}
+
+void Responder::fail(api::RequestId request_id, base::ErrorCategory category, std::string message) {
+    fail(request_id, {category, std::move(message)});
 }
 
 } // namespace router

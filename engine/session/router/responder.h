@@ -27,7 +27,9 @@ public:
     void respond(api::RequestId request_id, api::ResponseBody body);
     /// Responds with Done, or with the error as Failed.
     void respond(api::RequestId request_id, const base::Result<>& result);
-    void fail(api::RequestId request_id, kafka::ErrorCode code, std::string message);
+    void respond(api::RequestId request_id, const api::Failed& failed) { fail(request_id, failed); }
+    void fail(api::RequestId request_id, base::Error error);
+    void fail(api::RequestId request_id, base::ErrorCategory category, std::string message);
 
 private:
     Sink sink_;

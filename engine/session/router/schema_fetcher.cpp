@@ -5,8 +5,7 @@ namespace router {
 void SchemaFetcher::fetch(api::GetSchema command,
                           std::function<void(const base::Result<api::SchemaResponse>&)> done) const {
     const auto on_response = [done = std::move(done)](api::ResponseBody body) {
-        if (const auto* failed = body.get_if<api::Failed>())
-            return done(base::Error(failed->code, failed->detail));
+        if (const auto* failed = body.get_if<api::Failed>()) return done(base::Error(*failed));
         done(std::move(body.get<api::SchemaResponse>()));
     };
     commands.dispatch(responder.request_with_callback(on_response), std::move(command));

@@ -1,3 +1,4 @@
+#include "base/error.h"
 #include "base/error_code.h"
 #include "support/test_program.h"
 
@@ -14,6 +15,16 @@ constexpr int retired_code = 11; // STALE_CONTROLLER_EPOCH was removed with ZooK
 class ErrorCodeTest : public QObject {
     Q_OBJECT
 private slots:
+    void only_an_error_of_kafka_is_shown_with_its_name() {
+        const base::Error keyring(base::ErrorCategory::io, "Locked."),
+            disk(kafka::ErrorCode::kafka_storage_error, "Full.");
+        QCOMPARE(base::Error(keyring, "No key.").with_name(), "No key");
+        QCOMPARE(base::Error(disk, "No room.").with_name(), "No room (KAFKA_STORAGE_ERROR)");
+    }
+    void an_error_keeps_its_category() {
+        for (int i = 0; i <= static_cast<int>(base::ErrorCategory::other); ++i)
+            QVERIFY(base::Error(base::ErrorCategory(i), {}).is(base::ErrorCategory(i)));
+    }
     void every_code_has_a_unique_name_and_message() {
         std::set<std::string_view> names;
         std::set<std::string_view> messages;

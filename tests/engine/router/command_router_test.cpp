@@ -54,7 +54,7 @@ private slots:
         f.add_delete_topic({});
         f.commands.decorate<api::DeleteTopic>(
             {}, [&](api::RequestId id, api::DeleteTopic command, const router::CommandRouter::Handler& next) {
-                if (command.name == "internal") return f.responder.fail(id, ErrorCode::policy_violation, "");
+                if (command.name == "internal") return f.responder.fail(id, base::ErrorCategory::refused, "");
                 next(id, std::move(command));
             });
         QCOMPARE(f.submit(api::DeleteTopic{"internal"}), ErrorCode::policy_violation);

@@ -543,16 +543,9 @@ QString brokerList(const std::vector<std::int32_t>& brokers) {
 }
 
 QString failureMessage(const api::Failed& failed) {
-    const std::string_view name = kafka::name(failed.code);
-    const std::string_view fallback = kafka::message(failed.code);
-    QString message = failed.detail.empty()
-                          ? QString::fromUtf8(fallback.data(), static_cast<qsizetype>(fallback.size()))
-                          : qt(failed.detail);
-    // This error name would add no information.
-    if (failed.code == kafka::ErrorCode::invalid_request) return message;
-    while (message.endsWith(u'.')) message.chop(1);
-    return QStringLiteral("%1 (%2)").arg(message,
-                                         QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));
+    // The name INVALID_REQUEST would add no information.
+    const bool isNamed = failed.is_kafka_error && failed.code != kafka::ErrorCode::invalid_request;
+    return qt(isNamed || failed.detail.empty() ? failed.with_name() : failed.detail);
 }
 
 QString tieredSizeText(std::int64_t local, std::int64_t remote) {

@@ -22,7 +22,7 @@ struct ConnectorConfig {
 };
 
 base::Error connectorConfigError(const QString& message) {
-    return {kafka::ErrorCode::invalid_config, message.toStdString()};
+    return {base::ErrorCategory::invalid_config, message.toStdString()};
 }
 
 /// Parses the bytes from `begin` to `end`.

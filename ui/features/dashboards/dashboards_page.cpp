@@ -290,8 +290,9 @@ void DashboardsPage::showChartMenu(std::size_t index, const QPoint& at) {
 
 void DashboardsPage::importBoard(const QString& path) {
     QFile file(path);
-    auto board = file.open(QIODevice::ReadOnly) ? metrics::parse_dashboard(file.read(1 << 20).toStdString())
-                                                : base::Error({}, file.errorString().toStdString());
+    auto board = file.open(QIODevice::ReadOnly)
+                     ? metrics::parse_dashboard(file.read(1 << 20).toStdString())
+                     : base::Error(base::ErrorCategory::io, file.errorString().toStdString());
     if (!board)
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not import %1: %2").arg(path, qt(board.error().detail)));

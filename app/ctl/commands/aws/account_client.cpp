@@ -14,7 +14,7 @@ namespace ctl {
 namespace {
 
 base::Error account_client_error(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 std::filesystem::path window_account_folder() {

@@ -23,7 +23,7 @@ std::optional<api::ConnectorsResponse> list_connectors(BlockingSession& session)
     if (!listed || !listed->connectors.empty()) return listed;
     const auto started = session.request<api::ConnectPluginsResponse>(api::ListConnectPlugins{});
     if (started) return session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
-    if (started.error().code != kafka::ErrorCode::unsupported_version)
+    if (!started.error().is(base::ErrorCategory::not_supported))
         report_done("Warning: connectors may be missing. " + started.error().detail);
     return listed;
 }
@@ -256,7 +256,7 @@ int print_connector_offsets(const Invocation& call, BlockingSession& session, co
 base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& session,
                                                               const api::ConnectorStatus& connector) {
     if (!connector.failure || !connector.failure->record)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "No record is known to have stopped this connector. Use --set instead.");
     const api::FailedRecord& record = *connector.failure->record;
     const auto committed =
@@ -270,7 +270,7 @@ base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& s
     };
     if (record.offset > 0 && std::ranges::none_of(committed->offsets, is_at_record))
         return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("Earlier records have not been delivered, and would be skipped too. To keep them, "
                         "set errors.tolerance=all and errors.deadletterqueue.topic.name. To skip them, pass "
                         "--set {}:{}={}.",

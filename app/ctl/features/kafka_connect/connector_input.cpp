@@ -14,7 +14,7 @@ namespace ctl {
 namespace {
 
 base::Error connector_file_error(const std::string& path, std::string_view problem) {
-    return {kafka::ErrorCode::invalid_request,
+    return {base::ErrorCategory::invalid_argument,
             fmt::format("{}: {}", path == "-" ? "Standard input" : path, problem)};
 }
 
@@ -76,7 +76,7 @@ base::Result<std::vector<api::ConnectorOffset>> read_connector_offsets(const Inv
         const std::int64_t partition = integer(text.substr(colon + 1, equals - colon - 1)).value_or(-1),
                            offset = integer(text.substr(equals + 1)).value_or(-1);
         if (colon == 0 || equals == text.npos || partition < 0 || offset < 0)
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                "--set must be TOPIC:PARTITION=OFFSET, such as orders:0=42.");
         offsets.push_back(sink_connector_offset(text.substr(0, colon), partition, offset));
     }

@@ -26,7 +26,7 @@ struct SelectedStream {
         std::erase_if(*all,
                       [&](const pipelines::PipelineStatus& it) { return it.id != name && it.arn != name; });
         if (all->size() == 1) return SelectedStream{std::move(*account), std::move(all->front())};
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            all->empty()
                                ? fmt::format("There is no stream {}. See 'ripariumctl firehose list'.", name)
                                : fmt::format("Several regions have a stream {}. Use an ARN, such as {}.",

@@ -39,7 +39,7 @@ struct SelectedMapping {
             return by_function ? !has_function(it) : name.size() < 4 || !it.id.starts_with(name);
         });
         if (all->size() == 1) return SelectedMapping{std::move(*account), std::move(all->front())};
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            fmt::format("{} {}. Use a UUID from 'ripariumctl mapping list'.",
                                        all->empty() ? "No mapping matches" : "Several mappings match", name));
     }

@@ -162,10 +162,10 @@ void Lifecycle::on_response(const api::Command& command, const api::ResponseBody
     attempt_.health_since = now;
     autoscaler_ = {};
     if (const auto* failed = response.get_if<api::Failed>()) {
-        const bool is_invalid = failed->code == kafka::ErrorCode::invalid_config;
+        const bool is_invalid = failed->is(base::ErrorCategory::invalid_config);
         attempt_.error = {is_invalid ? "InvalidInput.InvalidConnectorConfiguration" : "ConnectorNotReady",
                           failed->detail};
-        attempt_.is_rejected = is_invalid || failed->code == kafka::ErrorCode::invalid_request;
+        attempt_.is_rejected = is_invalid || failed->is(base::ErrorCategory::invalid_argument);
         attempt_.retry_at = now + retry_delay;
         // A request that timed out may still have taken effect.
         if (!attempt_.is_rejected) applied_ = {.spec = applied_.spec};

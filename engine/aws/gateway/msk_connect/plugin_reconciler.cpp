@@ -20,7 +20,7 @@ base::Result<PluginFile> check_installed_plugin(const std::string& name) {
          kafka_connect::PluginStore(components::default_cache_folder()).list())
         if (package.name == name && package.state == api::PluginPackage::State::installed)
             return PluginFile();
-    return base::Error(kafka::ErrorCode::resource_not_found,
+    return base::Error(base::ErrorCategory::not_found,
                        fmt::format("The plugin {0} is not installed. Run `ripariumctl plugin install {0}`, "
                                    "and create the custom plugin again.",
                                    name));
@@ -48,7 +48,7 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
     request.max_response_bytes = 512 << 20;
     const auto response = aws.send("s3", std::move(request), stop);
     if (!response)
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            fmt::format("s3://{}/{} cannot be read: {} Delete the plugin, and create it again "
                                        "when the object is available.",
                                        bucket, from.key, response.error().message));

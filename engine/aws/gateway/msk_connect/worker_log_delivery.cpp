@@ -28,7 +28,7 @@ base::Result<> deliver_to_log_group(AwsGateway& gateway, const Connector& connec
                       stream = connector.name + '-' + connector.id();
     const LogGroup* group = find_in(gateway.store().logs.groups, name);
     if (!group)
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            fmt::format("The log group {} does not exist. Create it.", name));
     LogFiles files(gateway.disk(), log_group_folder(gateway.options().folder, *group));
     if (!files.streams().contains(stream))
@@ -43,7 +43,7 @@ base::Result<> deliver_to_bucket(AwsGateway& gateway, const Connector& connector
     const std::string root = log_delivery_folder(gateway.options().folder, connector.logs),
                       time = iam::amz_time(events[0].time_ms);
     if (root.empty())
-        return base::Error(kafka::ErrorCode::invalid_request, "The bucket or the prefix is invalid.");
+        return base::Error(base::ErrorCategory::invalid_argument, "The bucket or the prefix is invalid.");
     // The name comes from the first event, so that a delivery after a crash overwrites the same object.
     const std::filesystem::path file =
         fmt::format("{}/AWSLogs/{}/KafkaConnectLogs/{}/{}/{}/{}/{}/{}Z_{:016x}.log.gz", root, iam::account_id,

@@ -31,7 +31,7 @@ bool starts_with_any(std::string_view key, std::string_view prefixes) {
 }
 
 base::Error invalid_setting(std::string message) {
-    return {kafka::ErrorCode::invalid_config, std::move(message)};
+    return {base::ErrorCategory::invalid_config, std::move(message)};
 }
 
 } // namespace

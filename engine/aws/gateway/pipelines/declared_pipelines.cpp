@@ -352,7 +352,7 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
 
 void serve_declared_pipelines(AwsGateway& gateway, const local::AccountRequest& request) {
     const auto fail = [respond = request.respond](std::string message) {
-        respond(api::Failed{kafka::ErrorCode::invalid_request, std::move(message)});
+        respond(api::Failed{base::ErrorCategory::invalid_argument, std::move(message)});
     };
     const ClusterReconciler* cluster = gateway.reconciler(request.cluster_arn);
     if (std::error_code error;

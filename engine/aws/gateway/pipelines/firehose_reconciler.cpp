@@ -86,7 +86,7 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
     auto connection = msk_connection(gateway, cluster, {});
     if (connection)
         config.connection = std::move(*connection);
-    else if (connection.error().code == kafka::ErrorCode::broker_not_available)
+    else if (connection.error().is(base::ErrorCategory::unavailable))
         config.cannot_read = {"MSK.ConnectionFailed", "The cluster is not running.",
                               "Start the cluster. Delivery resumes by itself."};
     else
@@ -228,7 +228,7 @@ base::Result<> FirehoseReconciler::put_records(const std::string& stream_arn,
                                                const std::vector<std::string>& records) {
     pipelines::DeliveryWorker* worker = worker_of(stream_arn);
     if (!worker || !gateway_.store().firehose.streams.at(stream_arn).msk_source.empty())
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no Direct PUT stream {}. Create it.", stream_arn));
     return worker->put_records(records);
 }

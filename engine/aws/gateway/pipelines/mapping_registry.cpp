@@ -15,7 +15,7 @@ namespace {
 using FoundSchema = base::Result<serde::SchemaSource>;
 
 base::Error registry_config_error(std::string message) {
-    return {kafka::ErrorCode::invalid_config, std::move(message)};
+    return {base::ErrorCategory::invalid_config, std::move(message)};
 }
 
 base::Error missing_glue_registry(const std::string& arn) {
@@ -28,7 +28,7 @@ FoundSchema find_glue_schema(GlueStore& store, const std::string& registry, cons
     const auto [schema, version] =
         store.find_version(glue_schema_prefix(registry), serde::schema_id_text(id));
     if (!version || version->failed)
-        return base::Error(kafka::ErrorCode::resource_not_found, "Schema version is not found.");
+        return base::Error(base::ErrorCategory::not_found, "Schema version is not found.");
     return serde::SchemaSource{schema->format, version->definition, {}};
 }
 
@@ -40,7 +40,7 @@ FoundSchema await_glue_schema(AwsGateway* gateway, const std::string& registry, 
     // The loop stops before the pollers do.
     while (found.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready)
         if (stop.stop_requested())
-            return base::Error(kafka::ErrorCode::operation_not_attempted, "The mapping is stopping.");
+            return base::Error(base::ErrorCategory::aborted, "The mapping is stopping.");
     return found.get();
 }
 
@@ -60,8 +60,7 @@ FoundSchema fetch_confluent_schema(const http::ClientRequest& prototype, const s
         const bool is_unknown =
             response->status == 404 && number_at(base::parse_object(response->body).value_or(JsonObject()),
                                                  "error_code") == schema_not_found;
-        failure = base::Error(is_unknown ? kafka::ErrorCode::resource_not_found
-                                         : kafka::ErrorCode::network_exception,
+        failure = base::Error(is_unknown ? base::ErrorCategory::not_found : base::ErrorCategory::network,
                               fmt::format("{} returned no schema (HTTP {}).",
                                           http::host_and_port(request.url), response->status));
         return response;

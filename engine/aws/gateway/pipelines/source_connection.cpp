@@ -12,7 +12,7 @@ namespace gateway {
 namespace {
 
 base::Error source_login_error(std::string message) {
-    return {kafka::ErrorCode::invalid_config, std::move(message)};
+    return {base::ErrorCategory::invalid_config, std::move(message)};
 }
 
 void add_iam_login(AwsGateway& gateway, const std::string& cluster_arn, const std::string& role_arn,
@@ -46,13 +46,13 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                                                          const SourceLogin& login) {
     if (!gateway.store().msk.clusters.contains(cluster_arn))
         return base::Error(
-            kafka::ErrorCode::resource_not_found,
+            base::ErrorCategory::not_found,
             fmt::format(
                 "The cluster {} does not exist. Delete this pipeline, and create one for another cluster.",
                 cluster_arn));
     const ClusterReconciler* reconciler = gateway.reconciler(cluster_arn);
     if (!reconciler || !reconciler->is_running() || reconciler->rows().cluster.security.listeners.empty())
-        return base::Error(kafka::ErrorCode::broker_not_available, "The cluster is not running. Start it.");
+        return base::Error(base::ErrorCategory::unavailable, "The cluster is not running. Start it.");
     const api::SecurityRow& security = reconciler->rows().cluster.security;
     const api::ListenerKind kind = source_listener(security.plan, login);
     const auto listener = std::ranges::find(security.listeners, kind, &api::ListenerRow::kind);

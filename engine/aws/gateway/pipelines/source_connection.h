@@ -17,7 +17,7 @@ struct SourceLogin {
 
 /// Uses the secret if there is one, and otherwise IAM, TLS or plaintext, in this order. The result is stable
 /// while the cluster's listeners and the secret are. An error has the cause and the next step; its code is
-/// BROKER_NOT_AVAILABLE while the cluster is not running.
+/// `unavailable` while the cluster is not running.
 base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, const std::string& cluster_arn,
                                                          const SourceLogin& login);
 

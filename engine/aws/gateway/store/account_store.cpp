@@ -102,7 +102,7 @@ void AccountStore::fields(base::JsonFields& f) {
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
     if (const auto version = base::number_at(document, "version"); version < 1 || version > store_version)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("version must be from 1 to {}.", store_version));
     const base::Json json(std::move(document));
     AccountStore store;

@@ -115,7 +115,7 @@ void ConnectStore::fields(base::JsonFields& f) {
 
 base::Result<> Capacity::check() const {
     const auto invalid = [](const char* message) {
-        return base::Error(kafka::ErrorCode::invalid_request, message);
+        return base::Error(base::ErrorCategory::invalid_argument, message);
     };
     if (provisioned.has_value() == scaling.has_value())
         return invalid("Specify either autoScaling or provisionedCapacity.");
@@ -178,7 +178,7 @@ base::Result<> ConnectStore::check() const {
                 worker_configurations.contains(it.worker_configuration_arn));
     };
     const auto broken = [](const std::string& arn) {
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} has an invalid ARN, name, capacity or reference.", arn));
     };
     for (const auto& [arn, plugin] : plugins)

@@ -24,7 +24,7 @@ base::Result<> FirehoseStore::check() const {
     for (const auto& [arn, stream] : streams)
         if (stream.id.empty() || stream.id.find_first_not_of("0123456789abcdef-") != std::string::npos ||
             !ids.insert(stream.id).second)
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("The id of the Firehose stream {} must be a unique UUID.", arn));
     return {};
 }

@@ -70,7 +70,7 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
             '\n' + base::json_text(base::JsonObject{
                        {"s", event.stream}, {"t", event.time}, {"i", event.ingested}, {"m", event.message}});
     if (text.size() > max_bytes)
-        return base::Error(kafka::ErrorCode::invalid_request, "The batch is larger than a log group.");
+        return base::Error(base::ErrorCategory::invalid_argument, "The batch is larger than a log group.");
     std::vector<Segment> stored = segments();
     if (stored.empty() || stored.back().file.size >= segment_bytes)
         stored.push_back({stored.empty() ? 0 : stored.back().number + 1, {}});

@@ -38,7 +38,7 @@ std::string_view broken_invariant(const std::string& arn, const Cluster& cluster
 
 base::Error invalid_entry(std::string_view kind, const std::string& arn, std::string_view problem) {
     // Quoting escapes the control characters of an untrusted key.
-    return {kafka::ErrorCode::invalid_request,
+    return {base::ErrorCategory::invalid_argument,
             fmt::format("The {} {} is invalid: {}.", kind, base::json_text(base::Json(arn)), problem)};
 }
 
@@ -142,7 +142,7 @@ base::Result<> ReplicationInfo::check_patterns() const {
         for (const std::string& text : *patterns)
             if (const auto pattern = ::groups::TopicPattern::parse(text); !pattern)
                 return base::Error(
-                    kafka::ErrorCode::invalid_request,
+                    base::ErrorCategory::invalid_argument,
                     fmt::format("{} is not a valid regular expression: {}", text, pattern.error().detail));
     return {};
 }

@@ -325,7 +325,7 @@ private:
             if (self->verifier_->add(*chunk, chunk->empty() || self->length_ == self->streamed_bytes_))
                 return then(std::move(chunk));
             self->body_error_ = self->verifier_->error();
-            then(base::Error(kafka::ErrorCode::invalid_request, self->body_error_->message));
+            then(base::Error(base::ErrorCategory::invalid_argument, self->body_error_->message));
         });
     }
 

@@ -20,7 +20,7 @@ namespace {
 using pipelines::UpstreamAddress;
 
 base::Error upstream_error(std::string message) {
-    return {kafka::ErrorCode::network_exception, std::move(message)};
+    return {base::ErrorCategory::network, std::move(message)};
 }
 
 /// The file that holds an account's upstream URL. It is outside the account's folder, so that a folder from a
@@ -45,7 +45,7 @@ base::Result<std::string> parse_upstream_url(std::string url) {
                         http::host_and_port(url) != "the URL"))
         return url;
     return base::Error(
-        kafka::ErrorCode::invalid_config,
+        base::ErrorCategory::invalid_config,
         "The upstream must be a URL without a path or a user name, such as http://127.0.0.1:4566.");
 }
 

@@ -2,8 +2,8 @@
 // Commands for a cluster's connectors: on local workers, on the Connect cluster that a context names, or in
 // MSK Connect. Values only; any thread.
 //
-// Failures: RESOURCE_NOT_FOUND for an unknown connector; INVALID_CONFIG for a rejected configuration or an
-// unknown class; INVALID_REQUEST for another refusal; UNSUPPORTED_VERSION if there is no Connect cluster or
+// Failures: `not_found` for an unknown connector; `invalid_config` for a rejected configuration or an
+// unknown class; `invalid_argument` for another refusal; `not_supported` if there is no Connect cluster or
 // it lacks the feature; other codes if it is unreachable. Commands other than ListConnectors wait for workers
 // that are starting or rebalancing.
 

@@ -27,8 +27,7 @@ api::Command command_of_change(const api::ResourceChange& change, const api::Clu
 }
 
 base::Result<> check_connector_step(const std::string& place, const api::ResponseBody& body) {
-    if (const auto* failed = body.get_if<api::Failed>())
-        return base::Error(failed->code, place + failed->detail);
+    if (const auto* failed = body.get_if<api::Failed>()) return base::Error(*failed, place + failed->detail);
     return {};
 }
 
@@ -41,7 +40,7 @@ base::Result<> resolve_connector_addresses(api::ClusterResources& resources, con
         for (auto& [key, value] : spec.config) {
             const auto address = api::resolve_address_placeholder(cluster, value, current[spec.name][key]);
             if (!address)
-                return base::Error(address.error().code,
+                return base::Error(address.error(),
                                    api::located_message(resources, api::ResourceType::connector, spec.name,
                                                         {}, address.error().detail));
             value = *address;
@@ -64,9 +63,9 @@ void ConnectorResourceService::plan(const api::ClusterResources& declared, bool 
     if (!declared.connectors) return callback(Plan());
     list([=, this, resources = declared](const api::ResponseBody& body) mutable {
         if (const auto* failed = body.get_if<api::Failed>()) {
-            if (resources.connectors->empty() && failed->code == kafka::ErrorCode::unsupported_version)
+            if (resources.connectors->empty() && failed->is(base::ErrorCategory::not_supported))
                 return callback(Plan());
-            return callback(base::Error(failed->code, failed->detail));
+            return callback(base::Error(*failed));
         }
         const auto& current = body.get<api::ConnectorsResponse>().connectors;
         if (const auto resolved = resolve_connector_addresses(resources, cluster_, current); !resolved)
@@ -87,7 +86,7 @@ void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
         if (const auto* listed = listing.get_if<api::ConnectorsResponse>())
             extended.resources.connectors = api::connector_specs_of(listed->connectors);
         else if (const auto& failed = listing.get<api::Failed>();
-                 failed.code != kafka::ErrorCode::unsupported_version)
+                 !failed.is(base::ErrorCategory::not_supported))
             extended.warnings.push_back("The connectors were left out. " + failed.detail);
         if (extended.resources.connectors)
             for (api::ConnectorSpec& spec : *extended.resources.connectors)

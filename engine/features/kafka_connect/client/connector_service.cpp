@@ -57,10 +57,10 @@ struct ConnectorService::Group {
 };
 
 base::Error no_connect_cluster() {
-    return {kafka::ErrorCode::unsupported_version, "The cluster has no Kafka Connect workers. For a local "
-                                                   "cluster, enable them on the Connectors page or "
-                                                   "start it with --connect. For an external cluster, set "
-                                                   "--connect-url or --msk-connect in its context."};
+    return {base::ErrorCategory::not_supported, "The cluster has no Kafka Connect workers. For a local "
+                                                "cluster, enable them on the Connectors page or "
+                                                "start it with --connect. For an external cluster, set "
+                                                "--connect-url or --msk-connect in its context."};
 }
 
 ConnectorService::ConnectorService(SessionAccess session, std::function<void()> on_changed,
@@ -103,15 +103,14 @@ void ConnectorService::run(api::RequestId request_id, const api::Command& comman
     router::Responder& responder = session_.responder;
     const CommandTarget target = target_of(command);
     const auto found = groups_.find(target.ref.group);
-    if (found == groups_.end() && target.ref.group.empty())
-        return responder.fail(request_id, disconnected_.code, disconnected_.detail);
+    if (found == groups_.end() && target.ref.group.empty()) return responder.fail(request_id, disconnected_);
     if (found == groups_.end())
-        return responder.fail(request_id, kafka::ErrorCode::resource_not_found,
+        return responder.fail(request_id, base::ErrorCategory::not_found,
                               fmt::format("There is no worker group {}.", target.ref.group));
     Group& group = *found->second;
     if (target.bypasses_owner && !group.owner_arn.empty())
         return responder.fail(
-            request_id, kafka::ErrorCode::invalid_request,
+            request_id, base::ErrorCategory::invalid_argument,
             fmt::format("MSK Connect manages this connector. Change it with 'aws kafkaconnect' and "
                         "--connector-arn {}",
                         group.owner_arn));
@@ -228,7 +227,7 @@ void ConnectorService::finish_listings() {
 }
 
 api::ResponseBody ConnectorService::listing() const {
-    if (groups_.empty()) return api::Failed{disconnected_.code, disconnected_.detail};
+    if (groups_.empty()) return api::Failed{disconnected_};
     api::ConnectorsResponse response;
     for (const auto& [name, group] : groups_) {
         const std::vector<api::ConnectorStatus>& known = group->poller.connectors();

@@ -27,7 +27,7 @@ public:
 
     /// Replaces the external Connect cluster. `client` may be null.
     void connect(std::shared_ptr<ConnectClient> client);
-    /// Commands in progress fail with OPERATION_NOT_ATTEMPTED, and later ones with `reason`.
+    /// Commands in progress fail with `aborted`, and later ones with `reason`.
     void disconnect(base::Error reason = no_connect_cluster());
     /// Cancels the changes that are in progress or waiting, for a session that has become read-only.
     void cancel_changes();

@@ -24,13 +24,13 @@ void GroupPoller::poll_since(base::Instant time) {
 
 bool GroupPoller::is_slow(base::Instant time) const {
     return (started_ != finished_ && started_ < time) ||
-           failed_with(last_result_, kafka::ErrorCode::request_timed_out);
+           failed_with(last_result_, base::ErrorCategory::timed_out);
 }
 
 void GroupPoller::on_result(base::Result<std::vector<ConnectorReport>> result) {
     finished_ = started_;
     poll_since(wanted_);
-    if (failed_with(result, kafka::ErrorCode::rebalance_in_progress) && !reports_.empty()) return;
+    if (is_rebalancing(result) && !reports_.empty()) return;
     last_result_ = result ? base::Result<>() : result.error();
     seen_.poll_error = result ? "" : result.error().detail;
     seen_.time = session_.clock.now();

@@ -15,7 +15,7 @@ namespace {
 namespace fs = std::filesystem;
 
 base::Error invalid_archive(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 /// Extracts the jars of an archive into one flat folder, so no path in the archive is ever followed.
@@ -88,7 +88,7 @@ base::Result<PluginContents> unpack_plugin(const fs::path& archive, const fs::pa
         }
     } catch (const fs::filesystem_error& error) {
         contents = base::Error(
-            kafka::ErrorCode::kafka_storage_error,
+            base::ErrorCategory::io,
             fmt::format("Cannot unpack the plugin into {}: {}. Make room or fix the folder's permissions.",
                         folder.string(), error.code().message()));
     }

@@ -47,7 +47,7 @@ base::Result<PluginSource> parse_plugin_source(const std::string& text) {
     if (parts.size() >= 3 && parts.size() <= 5 && std::ranges::all_of(parts, is_plain))
         return PluginSource{PluginSource::Kind::maven, text, user_plugin_name(parts[1]), parts[2]};
     return base::Error(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         fmt::format("There is no plugin named {}. Use a name from 'ripariumctl plugin list', the path of a "
                     "file, or Maven coordinates: GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]].",
                     text));

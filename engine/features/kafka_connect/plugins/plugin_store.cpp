@@ -179,7 +179,7 @@ base::Result<> PluginStore::remove(const std::string& name, const std::stop_toke
         return install_error(fmt::format(
             "{} comes with the worker. Remove 'connect' to delete the worker and all plugins.", name));
     if (!plugin && !user_plugins().contains(name))
-        return base::Error(kafka::ErrorCode::resource_not_found,
+        return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no plugin named {}. Run 'ripariumctl plugin list'.", name));
     return components::with_install_lock(component_, cache_, {}, stop, [&] {
         packages_.uninstall(plugin ? name : std::string(user_package_prefix) + name);

@@ -20,7 +20,7 @@ public:
     base::Result<> install(const PluginSource& source, const components::ProgressCallback& on_progress,
                            const std::stop_token& stop) const;
     /// Running workers keep the plugin's files. Removing "connect" removes all plugins, and fails while a
-    /// worker runs. Fails with RESOURCE_NOT_FOUND for an unknown name.
+    /// worker runs. Fails with `not_found` for an unknown name.
     base::Result<> remove(const std::string& name, const std::stop_token& stop) const;
 
     /// See open_installation() and installation_revision().

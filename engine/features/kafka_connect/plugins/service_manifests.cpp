@@ -103,7 +103,7 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
         const auto read = components::read_archive(jar, components::ArchiveFormats::zip, budget, stop,
                                                    [&](const auto& entry) { return classes.add(entry); });
         if (!read)
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("The plugin's {} {}. Download or build the plugin again.",
                                            jar.filename().string(), read.error().detail));
     }

@@ -97,7 +97,7 @@ api::ConnectProperties default_worker_properties(const std::string& group) {
 
 base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vector<std::string>& azs) {
     const auto invalid = [](std::string message) {
-        return base::Error(kafka::ErrorCode::invalid_request, std::move(message));
+        return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
     if (!components::is_plain_name(spec.name))
         return invalid("The name of a worker group must be 1 to 200 letters, digits, '.', '_' or '-'.");

@@ -31,7 +31,7 @@ struct WorkerConfig {
     bool operator==(const WorkerConfig&) const = default;
 };
 
-/// Fails with INVALID_REQUEST unless `spec` is a valid named group for a cluster with these AZs.
+/// Fails with `invalid_argument` unless `spec` is a valid named group for a cluster with these AZs.
 base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vector<std::string>& azs);
 
 /// Selects the variables of the user's environment that every worker gets.

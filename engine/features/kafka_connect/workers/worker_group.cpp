@@ -48,7 +48,7 @@ base::Result<> WorkerGroup::launch(Slot& slot, const WorkerConfig& config, const
         slot.endpoint = *endpoint;
     }
     if (zone.down)
-        return base::Error(kafka::ErrorCode::network_exception,
+        return base::Error(base::ErrorCategory::network,
                            "AZ " + zone.name +
                                " is down, and so is its worker. The worker returns when you lift the fault.");
     auto process = launcher_.launch(config, slot.endpoint);

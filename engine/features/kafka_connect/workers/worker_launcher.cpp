@@ -20,7 +20,7 @@ base::Result<std::string> plugin_path_entry(const std::filesystem::path& plugin,
     if (!error) create_directories(parent, error);
     if (!error) create_directory_symlink(target, parent / "plugin", error);
     if (!error || error == std::errc::file_exists) return parent.string();
-    return base::Error(kafka::ErrorCode::kafka_storage_error,
+    return base::Error(base::ErrorCategory::io,
                        fmt::format("Cannot link the plugin {} into {}: {}. Check both folders.",
                                    plugin.string(), scratch.string(), error.message()));
 }

@@ -39,7 +39,7 @@ base::Result<net::Endpoint> choose_worker_endpoint(const WorkerZone& zone,
             if (net::Endpoint endpoint(zone.address_prefix + std::to_string(host), port); is_free(endpoint))
                 return endpoint;
     return base::Error(
-        kafka::ErrorCode::network_exception,
+        base::ErrorCategory::network,
         fmt::format(
             "The ports {} and {} are in use on every address of AZ {}. Stop the program that listens there.",
             rest_port, fallback_rest_port, zone.name));

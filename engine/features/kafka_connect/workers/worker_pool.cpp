@@ -100,7 +100,7 @@ struct WorkerPool::State {
         next.groups.push_back({spec.name, spec.connector_arn,
                                group.reconcile(spec, config ? &*config : nullptr, zones),
                                config ? "" : config.error().detail});
-        next.not_installed |= !config && config.error().code == kafka::ErrorCode::resource_not_found;
+        next.not_installed |= !config && config.error().is(base::ErrorCategory::not_found);
         if (config) next.billed_mcus += spec.workers * spec.mcus;
     }
 };

@@ -12,7 +12,7 @@ constexpr std::string_view error_type_expression = "!{firehose:error-output-type
                            default_time_expression = "!{timestamp:yyyy/MM/dd/HH/}";
 
 base::Error invalid_prefix(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 /// Formats one field of Java's DateTimeFormatter: `width` times `letter`. Weeks are those of the US locale.

@@ -12,7 +12,7 @@ namespace pipelines {
 namespace {
 
 base::Error invalid_destination(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 base::Result<S3Output> read_s3_output(const base::JsonObject& description) {

@@ -88,7 +88,7 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
     std::uint64_t total = bytes.size();
     for (const auto& segment : segments_) total += segment.second;
     if (total > limits_.total_bytes)
-        return base::Error(kafka::ErrorCode::kafka_storage_error,
+        return base::Error(base::ErrorCategory::io,
                            fmt::format("The stream has reached its limit of {} MiB of undelivered records.",
                                        limits_.total_bytes >> 20U));
     if (!active_ || segments_.rbegin()->second >= limits_.segment_bytes)

@@ -14,7 +14,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
     if (name.find('.') == name.npos && is_regular_file(file, ignored) &&
         cctz::load_time_zone(file.c_str(), &loaded.zone_))
         return loaded;
-    return base::Error(kafka::ErrorCode::invalid_request,
+    return base::Error(base::ErrorCategory::invalid_argument,
                        fmt::format("The time zone {} is not known. Use a name such as Asia/Tokyo, and check "
                                    "that the package tzdata is installed.",
                                    name));

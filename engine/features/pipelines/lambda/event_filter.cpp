@@ -192,7 +192,7 @@ base::Result<EventFilter> EventFilter::parse(const std::vector<std::string>& pat
         auto pattern = base::parse_object(text);
         if (const std::string error = pattern ? pattern_error(*pattern) : "it is not a JSON object";
             !error.empty())
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Invalid filter pattern definition: {}.", error));
         filter.patterns_.push_back(std::move(*pattern));
     }

@@ -29,7 +29,7 @@ void append_base64_member(std::string& json, std::string_view name, const std::o
 }
 
 base::Error invalid_batch_response(std::string_view why) {
-    return {kafka::ErrorCode::invalid_request,
+    return {base::ErrorCategory::invalid_argument,
             fmt::format("The partial batch response is invalid: {}.", why)};
 }
 

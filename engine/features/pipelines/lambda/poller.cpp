@@ -288,7 +288,7 @@ base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, cons
     }
     return {};
 } catch (const std::exception& failure) { // No memory or no thread is left.
-    return base::Error(kafka::ErrorCode::unknown_server_error, failure.what());
+    return base::Error(base::ErrorCategory::other, failure.what());
 }
 
 } // namespace

@@ -92,10 +92,10 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
                                                             const std::stop_token& stop) {
     if (const auto cached = cache_.find(id); cached != cache_.end()) return cached->second;
     const auto source = lookup_(id, stop);
-    if (!source && source.error().code == kafka::ErrorCode::resource_not_found)
+    if (!source && source.error().is(base::ErrorCategory::not_found))
         return schema_violation(
             fmt::format("has the schema {}, which is not in the registry", serde::schema_id_text(id)));
-    if (!source) return base::Error(kafka::ErrorCode::network_exception, source.error().detail);
+    if (!source) return base::Error(base::ErrorCategory::network, source.error().detail);
     // This accepts the illegal Avro names and defaults that other registries hold.
     serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
     if (source->type ==

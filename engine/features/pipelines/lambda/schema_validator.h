@@ -18,7 +18,7 @@ struct SchemaValidation {
     bool operator==(const SchemaValidation&) const = default;
 };
 
-/// Blocks until the registry responds or a stop is requested. The error is RESOURCE_NOT_FOUND only if the
+/// Blocks until the registry responds or a stop is requested. The error is `not_found` only if the
 /// registry itself says that it has no such schema.
 using SchemaLookup =
     std::function<base::Result<serde::SchemaSource>(const serde::SchemaId&, const std::stop_token&)>;

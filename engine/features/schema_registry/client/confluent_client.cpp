@@ -31,7 +31,7 @@ std::string setting_path(const std::string& setting, const std::string& subject)
 }
 
 bool is_unsupported(const base::Result<base::Json>& result) {
-    return !result && result.error().code == kafka::ErrorCode::unsupported_version;
+    return !result && result.error().is(base::ErrorCategory::not_supported);
 }
 
 } // namespace
@@ -52,16 +52,16 @@ ConfluentClient::ConfluentClient(http::ClientRequest prototype, Transport transp
 base::Result<base::Json> ConfluentClient::call(const char* method, const std::string& target, Stop stop,
                                                const base::JsonObject& body) const {
     if (target.find("/subjects//") != target.npos || target == "/subjects/")
-        return base::Error(kafka::ErrorCode::invalid_request, "The subject is empty. Give it a name.");
+        return base::Error(base::ErrorCategory::invalid_argument, "The subject is empty. Give it a name.");
     // A server that normalizes paths would take /mode/. for the global mode (RFC 3986, section 5.2.4).
     const std::string path = target.substr(0, target.find('?')) + '/';
     if (path.find("/./") != path.npos || path.find("/../") != path.npos)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "A subject cannot be named '.' or '..'. Use another name.");
     http::ClientRequest request = prototype_;
     request.method = method;
     if (!body.empty()) request.body = base::json_text(body);
-    base::Error error(kafka::ErrorCode::operation_not_attempted, "the request was cancelled");
+    base::Error error(base::ErrorCategory::aborted, "the request was cancelled");
     for (const std::string& url : urls_) {
         if (stop.stop_requested()) break;
         request.url = url + target;
@@ -198,7 +198,7 @@ base::Result<serde::SchemaSource> ConfluentClient::source_of(const serde::Schema
         definition, [&](const serde::SchemaReference& it) -> base::Result<serde::SchemaDefinition> {
             auto version = get_version(it.subject, it.version, stop);
             if (version) return std::move(version->definition);
-            return base::Error(version.error().code,
+            return base::Error(version.error(),
                                fmt::format("Cannot resolve the reference {}: {}",
                                            confluent::printable_message(it.name), version.error().detail));
         });

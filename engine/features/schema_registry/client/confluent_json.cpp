@@ -13,24 +13,24 @@ namespace schema_registry::confluent {
 namespace {
 
 base::Error error_of(int status, const base::JsonObject& body) {
-    using enum kafka::ErrorCode;
+    using enum base::ErrorCategory;
     const std::int64_t code = base::number_at(body, "error_code", status);
     std::string message =
         printable_message(base::text_at(body, "message", "The schema registry request failed."));
-    kafka::ErrorCode kind = status / 100 == 4 ? invalid_request : unknown_server_error;
+    base::ErrorCategory kind = status / 100 == 4 ? invalid_argument : other;
     if (status == 401) {
-        kind = sasl_authentication_failed;
+        kind = unauthenticated;
         message = "The schema registry requires valid credentials. Check the user name and the password, or "
                   "the token.";
     } else if (status == 403) {
-        kind = cluster_authorization_failed;
+        kind = permission_denied;
     } else if (status == 404 && code / 100 == 404) {
-        kind = resource_not_found;
+        kind = not_found;
     } else if (status == 404 || status == 405 || status == 501 || status / 100 == 3) {
-        kind = unsupported_version;
+        kind = not_supported;
         message = "The server does not support this request. Check the schema registry's URL and version.";
     } else if (status == 408 || status == 429) {
-        kind = request_timed_out;
+        kind = timed_out;
     }
     return {kind, fmt::format("{} (error {})", message, code)};
 }

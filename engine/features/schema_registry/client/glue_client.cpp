@@ -24,7 +24,7 @@ std::optional<serde::CompatibilityLevel> glue_level_of(const base::JsonObject& s
 }
 
 base::Error glue_lacks(std::string_view what) {
-    return {kafka::ErrorCode::unsupported_version, fmt::format("AWS Glue Schema Registry has no {}.", what)};
+    return {base::ErrorCategory::not_supported, fmt::format("AWS Glue Schema Registry has no {}.", what)};
 }
 
 std::int32_t glue_version_of(const base::JsonObject& version) {
@@ -44,7 +44,7 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
     if (!response)
-        return base::Error(response.error().code,
+        return base::Error(response.error(),
                            fmt::format("Cannot reach AWS Glue: {}.", response.error().detail));
     auto output = base::parse_object(response->body);
     if (response->status / 100 == 2) {
@@ -54,9 +54,9 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
     base::Error error = aws_sdk::error_of_response(options_.endpoint, request.action, *response);
     const std::string type = output ? base::text_at(*output, "__type") : "";
     if (type.ends_with("EntityNotFoundException")) {
-        error.code = kafka::ErrorCode::resource_not_found;
+        error = {base::ErrorCategory::not_found, error.detail};
     } else if (type.ends_with("InvalidInputException") || type.ends_with("ValidationException")) {
-        error.code = kafka::ErrorCode::invalid_request;
+        error = {base::ErrorCategory::invalid_argument, error.detail};
     } else {
         credentials_.invalidate();
     }
@@ -157,7 +157,7 @@ base::Result<api::RegisteredSchemaResponse> GlueClient::find_schema(const api::R
     const auto output = call("GetSchemaByDefinition", input, stop);
     if (!output) return output.error();
     if (base::text_at(*output, "Status") != "AVAILABLE")
-        return base::Error(kafka::ErrorCode::resource_not_found);
+        return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
     return await_available(command, base::text_at(*output, "SchemaVersionId"), stop);
 }
 
@@ -195,7 +195,7 @@ GlueClient::await_available(const api::RegisterSchema& command, const std::strin
                                               aws_sdk::message_excerpt(status));
             const auto check = check_schema({command.subject, command.definition}, stop);
             if (check && !check->incompatibilities.empty()) message += ' ' + check->incompatibilities.front();
-            return base::Error(kafka::ErrorCode::invalid_request, message);
+            return base::Error(base::ErrorCategory::invalid_argument, message);
         }
         std::mutex mutex;
         std::unique_lock lock(mutex);
@@ -203,7 +203,7 @@ GlueClient::await_available(const api::RegisterSchema& command, const std::strin
                                                [] { return false; });
     }
     return base::Error(
-        kafka::ErrorCode::request_timed_out,
+        base::ErrorCategory::timed_out,
         "The schema version is still PENDING in AWS Glue. Register it again to see the result.");
 }
 
@@ -223,11 +223,11 @@ base::Result<api::SchemaCheckResponse> GlueClient::check_schema(const api::Check
             &it == &subject->versions.back() || (level && serde::is_transitive(*level) &&
                                                  it.version >= base::number_at(*schema, "SchemaCheckpoint"));
         if (!is_compared) continue;
-        if (stop.stop_requested()) return base::Error(kafka::ErrorCode::operation_not_attempted);
+        if (stop.stop_requested()) return base::cancelled_error();
         const auto earlier = serde::parse_schema({it.definition.type, it.definition.text, {}});
         if (!earlier)
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 fmt::format("Cannot parse version {}: {}", it.version, serde::describe(earlier.error())));
         if ((*earlier)->canonical_text(false) == (*proposed)->canonical_text(false))
             return api::SchemaCheckResponse();
@@ -253,7 +253,7 @@ base::Result<> GlueClient::delete_schema(const api::DeleteSchema& command, Stop 
     if (!output) return output.error();
     for (const base::Json& error : base::array_at(*output, "SchemaVersionErrors"))
         if (error.is_object())
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("AWS Glue did not delete the version: {}.",
                                            aws_sdk::message_excerpt(base::text_at(
                                                error.get_object(), "ErrorDetails.ErrorMessage"))));

@@ -11,7 +11,7 @@ std::size_t size_of(const serde::SchemaDefinition& definition) {
 }
 
 base::Error unexpected_response() {
-    return {kafka::ErrorCode::corrupt_message,
+    return {base::ErrorCategory::corruption,
             "The schema registry sent a response that is malformed or too large. Check its URL."};
 }
 

@@ -28,7 +28,7 @@ public:
     virtual base::Result<api::SubjectResponse> describe_subject(const api::DescribeSubject&, Stop) = 0;
     virtual base::Result<api::ReferrersResponse> list_referrers(const api::ListSchemaReferrers&, Stop) = 0;
     virtual base::Result<api::SchemaResponse> get_schema(const api::GetSchema&, Stop) = 0;
-    /// Returns the version that register_schema() would return, or RESOURCE_NOT_FOUND if it would add one.
+    /// Returns the version that register_schema() would return, or `not_found` if it would add one.
     virtual base::Result<api::RegisteredSchemaResponse> find_schema(const api::RegisterSchema&, Stop) = 0;
     virtual base::Result<api::RegisteredSchemaResponse> register_schema(const api::RegisterSchema&, Stop) = 0;
     virtual base::Result<api::SchemaCheckResponse> check_schema(const api::CheckSchema&, Stop) = 0;
@@ -41,7 +41,7 @@ public:
 
 template <class T>
 bool is_not_found(const base::Result<T>& result) {
-    return !result && result.error().code == kafka::ErrorCode::resource_not_found;
+    return !result && result.error().is(base::ErrorCategory::not_found);
 }
 
 /// The bytes in the texts and the names of a definition.

@@ -14,7 +14,7 @@ using serde::RegistryMode;
 
 /// Within this file, a failure is thrown as a base::Error.
 [[noreturn]] void refuse_copy(std::string message) {
-    throw base::Error(kafka::ErrorCode::invalid_request, std::move(message));
+    throw base::Error(base::ErrorCategory::invalid_argument, std::move(message));
 }
 
 /// One side of the copy, as it was before the first write.
@@ -23,7 +23,7 @@ struct RegistrySnapshot {
     Response request(api::Command command) const {
         api::ResponseBody body = call(std::move(command));
         if (const auto* failed = body.get_if<api::Failed>())
-            throw base::Error(failed->code,
+            throw base::Error(*failed,
                               fmt::format("Cannot copy the schemas. On the {}: {}", side, failed->detail));
         return std::move(body).get<Response>();
     }
@@ -207,8 +207,8 @@ void SchemaCopier::import_version(std::size_t index) {
         if (target_.call(restore).is<api::Failed>())
             warn(fmt::format("Subject {} may still be in IMPORT mode on the target. Reset its mode.",
                              it.subject));
-        throw base::Error(error.code, fmt::format("{} It stopped at version {} of subject {}.", error.detail,
-                                                  it.version, it.subject));
+        throw base::Error(error, fmt::format("{} It stopped at version {} of subject {}.", error.detail,
+                                             it.version, it.subject));
     }
     if (registered.id != it.id || (registered.version != 0 && registered.version != it.version))
         refuse_copy(fmt::format("The target gave version {} of subject {} another ID or version. Check that "

@@ -29,7 +29,7 @@ base::Result<serde::SchemaSource> resolve_references(const serde::SchemaDefiniti
         pending.pop_front();
         add(found->references);
     }
-    return base::Error(kafka::ErrorCode::invalid_request,
+    return base::Error(base::ErrorCategory::invalid_argument,
                        fmt::format("The schema's references exceed the limit of {} schemas or {} bytes.",
                                    serde::max_dependencies, serde::max_dependency_bytes));
 }
@@ -70,7 +70,7 @@ base::Result<std::vector<std::size_t>> SchemaGraph::registration_order() const {
     for (std::size_t i = 0; i < schemas_.size(); ++i)
         if (awaited[i] > 0)
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 fmt::format("The references of subject {} lead into a cycle. Remove one of them.",
                             schemas_[i].subject));
     return order;
@@ -82,12 +82,12 @@ base::Result<serde::SchemaPtr> SchemaGraph::parse(const serde::SchemaDefinition&
         definition, [&](const serde::SchemaReference& it) -> base::Result<serde::SchemaDefinition> {
             if (const auto index = find(it)) return schemas_[*index].definition;
             if (elsewhere) return elsewhere(it);
-            return base::Error(kafka::ErrorCode::resource_not_found);
+            return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
         });
     if (!source) return source.error();
     const auto schema = serde::parse_schema(*source);
     if (schema) return *schema;
-    return base::Error(kafka::ErrorCode::invalid_request,
+    return base::Error(base::ErrorCategory::invalid_argument,
                        "The schema is invalid: " + serde::describe(schema.error()));
 }
 

@@ -25,7 +25,7 @@ public:
     /// Returns all indexes, each after its references and its subject's earlier versions. Fails for a cycle.
     base::Result<std::vector<std::size_t>> registration_order() const;
     /// Parses a schema. `elsewhere` supplies the references that are not in the list; without it, they fail
-    /// with RESOURCE_NOT_FOUND. An invalid schema fails with INVALID_REQUEST.
+    /// with `not_found`. An invalid schema fails with `invalid_argument`.
     base::Result<serde::SchemaPtr> parse(const serde::SchemaDefinition& definition,
                                          const ReferenceLookup& elsewhere = {}) const;
     /// Returns a text that does not depend on formatting, or the original if it cannot be parsed.

@@ -21,7 +21,7 @@ CompatibilityLevel effective_level(const api::SchemaSettingsResponse& settings) 
 
 base::Result<> first_incompatibility(const std::vector<std::string>& messages) {
     if (messages.empty()) return {};
-    return base::Error(kafka::ErrorCode::invalid_request, messages.front());
+    return base::Error(base::ErrorCategory::invalid_argument, messages.front());
 }
 
 class SchemaReconciler {
@@ -92,10 +92,10 @@ base::Result<> SchemaReconciler::plan() {
         }
     }
     for (const std::size_t index : order_) {
-        if (stop_.stop_requested()) return base::Error(kafka::ErrorCode::operation_not_attempted);
+        if (stop_.stop_requested()) return base::cancelled_error();
         const auto planned = plan_version(index);
         if (planned) continue;
-        if (!is_not_found(planned) && planned.error().code != kafka::ErrorCode::invalid_request)
+        if (!is_not_found(planned) && !planned.error().is(base::ErrorCategory::invalid_argument))
             return planned;
         subjects_[specs_[index].subject].impossible = planned.error().detail;
     }
@@ -118,10 +118,11 @@ base::Result<api::RegisterSchema> SchemaReconciler::request_for(const api::Schem
     api::RegisterSchema request{spec.subject, spec.definition, false, {}, {}};
     for (serde::SchemaReference& reference : request.definition.references) {
         if (client_.is_glue())
-            return base::Error(kafka::ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                "AWS Glue Schema Registry has no schema references.");
         if (const auto index = graph_.find(reference)) {
-            if (!versions_[*index]) return base::Error(kafka::ErrorCode::resource_not_found);
+            if (!versions_[*index])
+                return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
             reference.version = *versions_[*index];
         } else {
             const auto found = client_.get_schema({{}, reference.subject, reference.version}, stop_);
@@ -209,11 +210,11 @@ std::vector<api::ResourceChange> SchemaReconciler::changes() const {
 base::Result<> SchemaReconciler::check_applicable() const {
     for (const api::ResourceChange& step : changes()) {
         if (step.action == StepAction::impossible)
-            return base::Error(kafka::ErrorCode::invalid_request, step.note);
+            return base::Error(base::ErrorCategory::invalid_argument, step.note);
         if (step.action == StepAction::remove && command_.confirmed &&
             std::ranges::count(*command_.confirmed, step) == 0)
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 located(
                     step.name,
                     "It was added after the plan was made, and would now be pruned. Review the new plan."));
@@ -239,7 +240,7 @@ base::Result<> SchemaReconciler::apply() {
             if (registered) versions_[index] = registered->version;
             done = registered ? apply_level(name) : registered.error();
         }
-        if (!done) return base::Error(done.error().code, located(name, done.error().detail));
+        if (!done) return base::Error(done.error(), located(name, done.error().detail));
     }
     for (const auto& [name, subject] : subjects_)
         if (subject.has_incompatible_history)
@@ -254,7 +255,7 @@ base::Result<> SchemaReconciler::prune() {
     const auto is_done = [&](const api::ResourceChange& step) {
         if (step.action != StepAction::remove) return true;
         const auto done = client_.delete_schema({step.name, {}, false}, stop_);
-        if (!done) error = {done.error().code, located(step.name, done.error().detail)};
+        if (!done) error = {done.error(), located(step.name, done.error().detail)};
         return done.has_value();
     };
     while (!left.empty())
@@ -293,7 +294,7 @@ base::Result<api::PlanResponse> reconcile_schemas(RegistryClient& client, const 
     if (done && mode != ReconcileMode::plan) done = reconciler.check_applicable();
     if (done && mode == ReconcileMode::apply) done = reconciler.apply();
     if (!done && mode == ReconcileMode::apply)
-        return base::Error(done.error().code,
+        return base::Error(done.error(),
                            done.error().detail +
                                " Other steps may have been carried out. Apply again to do the rest.");
     if (!done) return done.error();

@@ -4,7 +4,7 @@ namespace schema_registry {
 
 base::Error no_registry() {
     return {
-        kafka::ErrorCode::unsupported_version,
+        base::ErrorCategory::not_supported,
         "The cluster has no running schema registry. For a local cluster, enable it on the Schemas page or "
         "start it with --schema-registry. For an external cluster, set --schema-registry-url or "
         "--glue-registry in its context."};
@@ -50,7 +50,7 @@ void SchemaService::disconnect(base::Error reason) {
 }
 
 void SchemaService::run(api::RequestId request_id, Job job) {
-    if (!client_) return responder_.fail(request_id, disconnected_.code, disconnected_.detail);
+    if (!client_) return responder_.fail(request_id, disconnected_);
     run_without_client(request_id, std::bind_front(std::move(job), std::ref(*client_)));
 }
 

@@ -23,9 +23,9 @@ public:
 
     void register_commands(router::CommandRouter& router) override;
 
-    /// Replaces the registry. Commands in progress on the old one fail with OPERATION_NOT_ATTEMPTED.
+    /// Replaces the registry. Commands in progress on the old one fail with `aborted`.
     void connect(std::shared_ptr<RegistryClient> client);
-    /// Commands in progress fail with OPERATION_NOT_ATTEMPTED, and later ones with `reason`. The client is
+    /// Commands in progress fail with `aborted`, and later ones with `reason`. The client is
     /// not called after this has returned.
     void disconnect(base::Error reason = no_registry());
     bool is_connected() const { return client_ != nullptr; }

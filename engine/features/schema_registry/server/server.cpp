@@ -115,7 +115,7 @@ base::Result<http::ClientResponse> Server::call(const http::ClientRequest& reque
     });
     std::unique_lock lock(pending->mutex);
     if (!pending->arrived.wait(lock, stop, [&] { return pending->response.has_value(); }))
-        return base::Error(kafka::ErrorCode::operation_not_attempted, "The request was cancelled.");
+        return base::cancelled_error();
     return http::ClientResponse{pending->response->status, {}, std::move(pending->response->body)};
 }
 

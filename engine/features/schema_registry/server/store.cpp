@@ -113,7 +113,8 @@ void Store::start_step() {
     refresh_requested_ = false;
     boost::asio::co_spawn(
         loop_.context(), step(), [this](const std::exception_ptr& thrown, const base::Result<>& result) {
-            on_step_done(thrown ? base::Result<>(base::Error(kafka::ErrorCode::unknown_server_error))
+            on_step_done(thrown ? base::Result<>(base::Error(base::ErrorCategory::other,
+                                                             "An unexpected error occurred."))
                                 : result);
         });
 }

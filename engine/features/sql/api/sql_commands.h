@@ -2,7 +2,7 @@
 // Commands for streaming SQL: on the servers that the session manages, or on the ksqlDB server that a context
 // names. Values only; any thread.
 //
-// Failures: UNSUPPORTED_VERSION if SQL is off or the server lacks the feature; RESOURCE_NOT_FOUND for an
+// Failures: `not_supported` if SQL is off or the server lacks the feature; `not_found` for an
 // unknown cursor or query; other codes if the server is unreachable. Commands wait for a starting server.
 
 #include "api/commands/command.h"

@@ -49,7 +49,7 @@ public:
                             origin,
                             statement.start};
         const auto invalid = [&](const std::string& why) {
-            return base::Error(kafka::ErrorCode::invalid_request, next.located({.message = why}));
+            return base::Error(base::ErrorCategory::invalid_argument, next.located({.message = why}));
         };
         if (!sql) return invalid(sql.error().detail);
         bytes_ += sql->text().size() + overhead_bytes;

@@ -37,7 +37,7 @@ struct SqlDeclaration {
     std::string located(const SqlError& error) const;
 };
 
-/// Fails with INVALID_REQUEST for a statement that declares nothing, such as DROP. Queries start at the
+/// Fails with `invalid_argument` for a statement that declares nothing, such as DROP. Queries start at the
 /// earliest offset unless a script sets another. REQUIRES: resources.sql is set.
 base::Result<std::vector<SqlDeclaration>> sql_declarations(const ClusterResources& resources);
 

@@ -9,7 +9,7 @@ namespace api {
 namespace {
 
 base::Error invalid_sql(std::string message) {
-    return {kafka::ErrorCode::invalid_request, std::move(message)};
+    return {base::ErrorCategory::invalid_argument, std::move(message)};
 }
 
 /// Returns the form in which different spellings of a name are equal.

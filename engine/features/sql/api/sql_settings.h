@@ -10,14 +10,14 @@ inline constexpr const char* sql_offset_reset = "auto.offset.reset";
 /// The limit for a statement, also after its variables are replaced.
 inline constexpr std::size_t max_sql_statement_bytes = 1 << 20;
 
-/// Carries out SET, UNSET, DEFINE or UNDEFINE, and returns a confirmation. Fails with INVALID_REQUEST.
+/// Carries out SET, UNSET, DEFINE or UNDEFINE, and returns a confirmation. Fails with `invalid_argument`.
 base::Result<std::string> apply_sql_setting(std::string_view statement, SqlProperties& properties,
                                             SqlProperties& variables);
 
 /// One statement with its variables replaced. Their names ignore case. Unknown ones and $${x} stay.
 class ExpandedSql {
 public:
-    /// Fails with INVALID_REQUEST unless the result is one statement with the same first word, so that a
+    /// Fails with `invalid_argument` unless the result is one statement with the same first word, so that a
     /// variable cannot get a change past a confirmation or a read-only context.
     static base::Result<ExpandedSql> of(std::string_view statement, const SqlProperties& variables);
 

@@ -9,7 +9,7 @@ namespace sql {
 namespace {
 
 base::Error unknown_cursor() {
-    return {kafka::ErrorCode::resource_not_found,
+    return {base::ErrorCategory::not_found,
             "The query has ended, or its rows were not read for a minute. Run it again."};
 }
 
@@ -49,7 +49,7 @@ public:
 
     void close() {
         if (on_open_)
-            return reject(base::Error(kafka::ErrorCode::request_timed_out,
+            return reject(base::Error(base::ErrorCategory::timed_out,
                                       "The SQL server did not start the query in time."));
         const RowsCallback callback = std::exchange(on_rows_, {});
         remove();
@@ -138,7 +138,7 @@ void Cursors::open(http::ClientRequest request, QueryDecoder::Format format, Res
     constexpr std::size_t max_cursors = 32;
     if (cursors_.size() >= max_cursors)
         return callback(
-            base::Error(kafka::ErrorCode::policy_violation, "Too many queries are open. Stop one first."));
+            base::Error(base::ErrorCategory::refused, "Too many queries are open. Stop one first."));
     const auto cursor = std::make_shared<Cursor>(*this, ++last_id_, format, std::move(callback));
     cursors_[last_id_] = cursor;
     cursor->start(std::move(request));

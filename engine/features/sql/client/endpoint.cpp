@@ -8,17 +8,17 @@
 
 namespace sql {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 base::Error unreachable_server(const base::Error& cause) {
-    return {cause.code, fmt::format("Cannot reach the SQL server: {}.", cause.detail)};
+    return {cause, fmt::format("Cannot reach the SQL server: {}.", cause.detail)};
 }
 
 base::Result<RestResponse> parse_response(int status, std::string_view body) {
     constexpr std::ptrdiff_t max_values = 500'000; // A parsed value takes far more memory than its text.
     if (status == 401)
         return base::Error(
-            ErrorCode::sasl_authentication_failed,
+            ErrorCategory::unauthenticated,
             "The SQL server requires valid credentials. Check the user name and the password.");
     if (std::ranges::count(body, ',') > max_values) return unexpected_response();
     boost::json::error_code malformed;
@@ -26,8 +26,8 @@ base::Result<RestResponse> parse_response(int status, std::string_view body) {
     options.max_depth = 256;
     RestResponse response{status, boost::json::parse(body, malformed, {}, options)};
     const std::string message = parse_error(members_of(response.json), status).message;
-    if (status == 403) return base::Error(ErrorCode::cluster_authorization_failed, message);
-    if (status / 100 == 3 || status > 501) return base::Error(ErrorCode::network_exception, message);
+    if (status == 403) return base::Error(ErrorCategory::permission_denied, message);
+    if (status / 100 == 3 || status > 501) return base::Error(ErrorCategory::network, message);
     if (malformed && status == 200) return unexpected_response();
     return response;
 }
@@ -45,14 +45,14 @@ void Endpoint::disconnect(base::Error reason) {
 
 void Endpoint::cancel_changes() {
     fail_if([](const Call& it) { return it.request.is_change; },
-            {ErrorCode::operation_not_attempted, "The request was cancelled."});
+            {ErrorCategory::aborted, "The request was cancelled."});
 }
 
 void Endpoint::call(RestRequest request, Callback callback) {
     constexpr std::size_t max_calls = 100;
     if (!servers_) return callback(servers_.error());
     if (calls_.size() >= max_calls)
-        return callback(base::Error(ErrorCode::request_timed_out,
+        return callback(base::Error(ErrorCategory::timed_out,
                                     "Too many requests are waiting for the SQL server. Try again later."));
     calls_.emplace(++last_id_,
                    Call{std::move(request), std::move(callback), clock_.now() + std::chrono::minutes(2)});
@@ -61,7 +61,7 @@ void Endpoint::call(RestRequest request, Callback callback) {
 
 void Endpoint::tick() {
     fail_if([this](const Call& it) { return it.transfer == 0 && it.deadline <= clock_.now(); },
-            {ErrorCode::request_timed_out, "No SQL server became ready. See 'ripariumctl sql logs'."});
+            {ErrorCategory::timed_out, "No SQL server became ready. See 'ripariumctl sql logs'."});
     for (const auto& [id, waiting] : calls_)
         if (waiting.transfer == 0) attempt(id);
 }
@@ -106,7 +106,7 @@ void Endpoint::on_response(std::uint64_t id, const std::string& url,
     if (result) preferred_url_ = result->url = url;
     if (current.change_client) return finish(id, std::move(result));
     if (result && current.request.is_change) return send(id, url, current.request);
-    if (!result && (!sent || result.error().code == ErrorCode::network_exception)) {
+    if (!result && (!sent || result.error().is(ErrorCategory::network))) {
         const std::size_t count = std::max<std::size_t>(servers_->urls.size(), 1);
         if (++current.failures % count != 0) return attempt(id, url);
         if (servers_->managed && current.failures < max_managed_failures) return;
@@ -118,10 +118,9 @@ void Endpoint::finish(std::uint64_t id, base::Result<RestResponse> result) {
     const auto node = calls_.extract(id);
     if (!node) return;
     if (!node.mapped().change_client) client_.cancel(node.mapped().transfer);
-    if (!result && node.mapped().change_client &&
-        result.error().code != ErrorCode::cluster_authorization_failed &&
-        result.error().code != ErrorCode::sasl_authentication_failed)
-        result = base::Error(result.error().code,
+    if (!result && node.mapped().change_client && !result.error().is(ErrorCategory::permission_denied) &&
+        !result.error().is(ErrorCategory::unauthenticated))
+        result = base::Error(result.error(),
                              result.error().detail +
                                  " The statement may have been applied. Check that before you repeat it.");
     node.mapped().callback(std::move(result));

@@ -56,9 +56,8 @@ api::SqlRow ManagedServers::connect_client(SqlService& client, const base::Error
         client.update_row(row);
         return row;
     }
-    client.disconnect(row.state == State::off
-                          ? when_off
-                          : base::Error(kafka::ErrorCode::operation_not_attempted, row.problem));
+    client.disconnect(row.state == State::off ? when_off
+                                              : base::Error(base::ErrorCategory::aborted, row.problem));
     if (!components::is_installed(sql_component(), components::default_cache_folder()))
         row.download_bytes = sql_component().download_bytes;
     if (!install_requests_.empty()) {

@@ -10,10 +10,6 @@ namespace {
 
 using StatementKind = api::SqlStatementKind;
 
-api::Failed failure_of(const base::Error& error) {
-    return {error.code, error.detail};
-}
-
 api::SqlResultResponse rejection_of(const api::ExecuteSql& command, std::string message) {
     return {.error = api::SqlError{.message = std::move(message)},
             .properties = command.properties,
@@ -39,7 +35,7 @@ void RestClient::execute(const api::ExecuteSql& command, const Callback& callbac
     const StatementKind kind = api::sql_statement_kind(sql->text());
     if (kind == StatementKind::setting) return run_setting(sql->text(), command, callback);
     const ResultCallback finish = [=](base::Result<api::SqlResultResponse> result) {
-        if (!result) return callback(failure_of(result.error()));
+        if (!result) return callback(api::Failed(result.error()));
         if (result->error)
             sql->restore_position(*result->error);
         else if (result->message.empty() && result->columns.empty())
@@ -90,20 +86,20 @@ void RestClient::run_setting(const std::string& text, const api::ExecuteSql& com
     if (!api::sql_tokens_without_comments(text).front().is("SET")) return callback(std::move(changed));
     // A property that the server refuses would fail every later statement.
     run_statement(text, {}, [=](const base::Result<api::SqlResultResponse>& checked) {
-        if (!checked) return callback(failure_of(checked.error()));
+        if (!checked) return callback(api::Failed(checked.error()));
         callback(checked->error ? rejection_of(command, checked->error->message) : changed);
     });
 }
 
 void RestClient::read(RestRequest request, const Callback& on_failure, const JsonCallback& on_success) {
     endpoint_.call(std::move(request), [=](const base::Result<RestResponse>& response) {
-        using enum kafka::ErrorCode;
-        if (!response) return on_failure(failure_of(response.error()));
+        using enum base::ErrorCategory;
+        if (!response) return on_failure(api::Failed(response.error()));
         const int status = response->status;
         if (status == 200) return on_success(response->json);
-        on_failure(api::Failed{status == 404  ? resource_not_found
-                               : status < 500 ? invalid_request
-                                              : unknown_server_error,
+        on_failure(api::Failed{status == 404  ? not_found
+                               : status < 500 ? invalid_argument
+                                              : other,
                                parse_error(members_of(response->json), status).message});
     });
 }
@@ -113,7 +109,7 @@ void RestClient::read_extension(const RestRequest& request, const Callback& on_f
     read({"/info"}, on_failure, [=, this](const base::Json& info) {
         if (parse_info(info).is_riparium) return read(request, on_failure, on_success);
         on_failure(api::Failed{
-            kafka::ErrorCode::unsupported_version,
+            base::ErrorCategory::not_supported,
             "A ksqlDB server cannot diagnose queries or infer streams. Use EXPLAIN and PRINT instead."});
     });
 }
@@ -122,7 +118,7 @@ void RestClient::list(const std::string& statements, const ServerInfo& server, c
     read({"/ksql", statement_body(statements, {})}, callback, [=](const base::Json& entities) {
         // An incomplete catalog would make a document repeat its statements.
         if (elements_of(entities).size() != api::split_sql(statements).size())
-            return callback(failure_of(unexpected_response()));
+            return callback(api::Failed(unexpected_response()));
         callback(parse_catalog(entities, server));
     });
 }

@@ -42,7 +42,7 @@ void complete_queries(api::SqlCatalogResponse& catalog, const ServerInfo& server
 } // namespace
 
 base::Error unexpected_response() {
-    return {kafka::ErrorCode::unknown_server_error,
+    return {base::ErrorCategory::other,
             "The response is not that of a SQL server, or is too large. Check the server's URL."};
 }
 

@@ -15,7 +15,7 @@ struct Servers {
 
 /// The error of a SQL command on a cluster that has no SQL server.
 inline base::Error no_sql_server() {
-    return {kafka::ErrorCode::unsupported_version,
+    return {base::ErrorCategory::not_supported,
             "Streaming SQL is off. Enable it on the SQL page or with 'ripariumctl sql enable'."};
 }
 

@@ -12,14 +12,14 @@ namespace {
 
 /// REQUIRES: `body` is Failed.
 base::Error error_in(const api::ResponseBody& body) {
-    return {body.get<api::Failed>().code, body.get<api::Failed>().detail};
+    return body.get<api::Failed>();
 }
 
 base::Result<> check_script_step(const ScriptStep& step, const api::ResponseBody& body) {
     const auto* result = body.get_if<api::SqlResultResponse>();
     if (result && !result->error) return {};
     const api::SqlError error = result ? *result->error : api::SqlError{.message = error_in(body).detail};
-    return base::Error(result ? kafka::ErrorCode::invalid_request : error_in(body).code,
+    return base::Error(result ? base::Error(base::ErrorCategory::invalid_argument, {}) : error_in(body),
                        step.declaration ? step.declaration->located(error)
                                         : (step.log_entries.empty() ? "Cannot prune " : "") +
                                               step.change.name + ": " + error.message);
@@ -52,7 +52,7 @@ void SqlResourceService::read_state(const std::function<void(const base::Result<
                                    &api::TopicMetadata::name) == 0)
                 return callback(ServerState());
             callback(base::Error(
-                kafka::ErrorCode::operation_not_attempted,
+                base::ErrorCategory::aborted,
                 "Reading the stored statements needs a SQL server, which would also run their queries. To "
                 "allow that for a writable context, add --start-sql to dump or apply."));
         });
@@ -91,7 +91,7 @@ void SqlResourceService::plan(const api::ClusterResources& resources, bool prune
 }
 
 void SqlResourceService::finish_plan(const Planning& planning, base::Result<ServerState> state) {
-    if (!state && planning.declared.empty() && state.error().code == kafka::ErrorCode::unsupported_version)
+    if (!state && planning.declared.empty() && state.error().is(base::ErrorCategory::not_supported))
         return planning.callback(Plan());
     if (!state) return planning.callback(state.error());
     state->log = planning.log;
@@ -138,7 +138,7 @@ void SqlResourceService::add_to_dump(api::ResourcesResponse dump,
         api::ResourcesResponse result = extended;
         if (state)
             result.resources.sql = scripts_of(*state);
-        else if (state.error().code != kafka::ErrorCode::unsupported_version)
+        else if (!state.error().is(base::ErrorCategory::not_supported))
             result.warnings.push_back("The SQL statements were left out. " + state.error().detail);
         callback(std::move(result));
     });

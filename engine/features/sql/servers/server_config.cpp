@@ -29,7 +29,7 @@ void ServerConfig::add_secret(const std::string& key, const std::string& value) 
 base::Result<> validate_server_count(std::int32_t servers) {
     if (servers >= 0 && servers <= api::max_service_processes) return {};
     return base::Error(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         fmt::format("Streaming SQL runs with at most {} servers.", api::max_service_processes));
 }
 

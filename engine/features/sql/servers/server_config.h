@@ -46,7 +46,7 @@ struct PoolPlan {
     bool operator==(const PoolPlan&) const = default;
 };
 
-/// Fails with INVALID_REQUEST unless it is from 0 to api::max_service_processes.
+/// Fails with `invalid_argument` unless it is from 0 to api::max_service_processes.
 base::Result<> validate_server_count(std::int32_t servers);
 
 /// Returns the settings RIPARIUM_SQL_* and the JVM options of the user's environment.

@@ -48,7 +48,7 @@ void ServerGroup::open_installation(const std::stop_token& stop) {
         components::open_java_component(*components::find_component(components::sql_server), cache_, stop);
     if (*installation_)
         archive_.emplace(**installation_);
-    else if (installation_->error().code != kafka::ErrorCode::resource_not_found && !stop.stop_requested())
+    else if (!installation_->error().is(base::ErrorCategory::not_found) && !stop.stop_requested())
         next_attempt_ = clock.now() + std::chrono::seconds(30); // An attempt may run the compiler.
 }
 

@@ -27,7 +27,7 @@ api::SqlRow PoolStatus::summary() const {
     using State = api::SqlRow::State;
     api::SqlRow row;
     if (!installation) {
-        const bool is_missing = installation.error().code == kafka::ErrorCode::resource_not_found;
+        const bool is_missing = installation.error().is(base::ErrorCategory::not_found);
         row.state = is_missing ? State::not_installed : State::failed;
         row.problem = installation.error().detail;
         return row;

@@ -14,8 +14,8 @@ namespace net {
 namespace {
 
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 namespace fs = std::filesystem;
 
 /// The cipher list for TLS 1.2.
@@ -35,7 +35,7 @@ Error unusable_file_error(const char* what, const fs::path& file) {
     std::error_code gone;
     const std::string why = fs::exists(file, gone) ? openssl_error_text() : "there is no such file";
     ERR_clear_error();
-    return {ErrorCode::invalid_request,
+    return {ErrorCategory::invalid_argument,
             fmt::format("{} in {} cannot be used: {}.", what, file.string(), why)};
 }
 
@@ -133,8 +133,7 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
     std::shared_ptr<SSL_CTX> context(SSL_CTX_new(server ? TLS_server_method() : TLS_client_method()),
                                      ContextSource{content_of(files)});
     if (!context)
-        return Error(ErrorCode::unknown_server_error,
-                     "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
+        return Error(ErrorCategory::other, "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_cipher_list(context.get(), ciphers);
     SSL_CTX_set_ciphersuites(context.get(), suites);
@@ -162,12 +161,12 @@ Result<> use_pem_identity(SSL_CTX* context, const TlsPem& pem) {
     const auto key = crypto::parse_private_key(pem.key);
     ERR_clear_error();
     if (certificates.empty() || !key)
-        return Error(ErrorCode::invalid_request, "The client certificate or its key is damaged.");
+        return Error(ErrorCategory::invalid_argument, "The client certificate or its key is damaged.");
     bool used = SSL_CTX_use_cert_and_key(context, certificates[0].get(), key.get(), nullptr, 1) == 1;
     for (std::size_t i = 1; used && i < certificates.size(); ++i)
         used = SSL_CTX_add1_chain_cert(context, certificates[i].get()) == 1;
     if (used) return {};
-    return Error(ErrorCode::invalid_request,
+    return Error(ErrorCategory::invalid_argument,
                  "The client certificate cannot be used with its key: " + openssl_error_text() + ".");
 }
 
@@ -175,7 +174,7 @@ Result<> trust_pem_authorities(SSL_CTX* context, const std::string& pem) {
     if (pem.empty()) return load_trusted_cas(context, {}, false);
     const auto authorities = crypto::parse_certificates(pem);
     ERR_clear_error();
-    if (authorities.empty()) return Error(ErrorCode::invalid_request, "The CA certificate is damaged.");
+    if (authorities.empty()) return Error(ErrorCategory::invalid_argument, "The CA certificate is damaged.");
     X509_STORE* const store = SSL_CTX_get_cert_store(context);
     for (const auto& authority : authorities) X509_STORE_add_cert(store, authority.get());
     X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
@@ -255,8 +254,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::client_from_pem(const TlsP
     // The cipher suites are the system's, because a foreign broker may support none of ours.
     const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), ContextSource{});
     if (!context)
-        return Error(ErrorCode::unknown_server_error,
-                     "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
+        return Error(ErrorCategory::other, "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
     SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);

@@ -18,7 +18,7 @@ base::Result<JavaInstallation> open_java_component(const Component& component,
                                                    const std::filesystem::path& cache,
                                                    const std::stop_token& stop) {
     const base::Error missing(
-        kafka::ErrorCode::resource_not_found,
+        base::ErrorCategory::not_found,
         fmt::format("The component {0} is not installed. Run 'ripariumctl components install {0}'.",
                     component.name));
     if (!is_installed(component, cache)) return missing;
@@ -47,7 +47,7 @@ base::Result<> recompile(const Component& component, const std::filesystem::path
         return PackageBuilder(store, java, {}, stop)
             .build(package, {.may_download = false, .provided = provided});
     });
-    if (built || built.error().code != kafka::ErrorCode::resource_not_found) return built;
+    if (built || !built.error().is(base::ErrorCategory::not_found)) return built;
     return install_error(fmt::format("{} Run 'ripariumctl {} install {}'.", built.error().detail,
                                      package.name == component.name ? "components" : "plugin", package.name));
 }

@@ -16,7 +16,7 @@ struct JavaInstallation {
     std::string class_path_text() const;
 };
 
-/// Fails with RESOURCE_NOT_FOUND if the component is not installed, and with another code if there is no
+/// Fails with `not_found` if the component is not installed, and with another code if there is no
 /// suitable Java. An error has the next step. After an update of Riparium, it first compiles the changed
 /// sources, which takes seconds and needs no network.
 base::Result<JavaInstallation> open_java_component(const Component& component,

@@ -53,8 +53,7 @@ base::Result<> PackageBuilder::stage_jars(const JavaPackage& package, const fs::
     for (const PinnedJar& jar : package.jars()) {
         const fs::path stored = store_.downloads / jar.sha256;
         if (!fs::exists(stored))
-            return base::Error(kafka::ErrorCode::resource_not_found,
-                               jar.file_name + " has not been downloaded.");
+            return base::Error(base::ErrorCategory::not_found, jar.file_name + " has not been downloaded.");
         std::error_code no_link;
         fs::create_hard_link(stored, staged / jar.file_name, no_link);
         if (no_link) fs::copy_file(stored, staged / jar.file_name);

@@ -11,7 +11,7 @@ namespace components {
 class PackageBuilder {
 public:
     struct Options {
-        /// Without downloads, a missing jar is RESOURCE_NOT_FOUND.
+        /// Without downloads, a missing jar is `not_found`.
         bool may_download = true;
         std::filesystem::path provided{}; ///< A folder with more jars that the sources are compiled against.
         /// Checks or completes the folder of jars before it is published.

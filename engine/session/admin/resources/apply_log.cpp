@@ -20,9 +20,9 @@ using TopicIdTexts = std::map<std::string, std::string>;
 using StoredApplyEntries = std::map<std::string, std::pair<api::ApplyLogEntry, std::int64_t>>;
 
 base::Error apply_log_error(const base::Error& error) {
-    return {error.code, fmt::format("Cannot use the topic {}, which records the INSERT statements that have "
-                                    "run: {} ({}). Check that you may create, read and write it.",
-                                    base::apply_topic, error.detail, kafka::name(error.code))};
+    return {error, fmt::format("Cannot use the topic {}, which records the INSERT statements that have "
+                               "run: {} ({}). Check that you may create, read and write it.",
+                               base::apply_topic, error.detail, kafka::name(error.code))};
 }
 
 Awaitable<base::Result<TopicIdTexts>> read_topic_ids(client::ClusterClient& client) {
@@ -80,7 +80,7 @@ Awaitable<base::Result<StoredApplyEntries>> scan_apply_log(client::ClusterClient
     if (!records) co_return apply_log_error(records.error());
     if (std::ssize(*records) >= max_records)
         co_return base::Error(
-            kafka::ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("The topic {} is too large to read. Delete it, and apply again.", base::apply_topic));
     co_return replay_apply_log(*records);
 }

@@ -35,14 +35,8 @@ bool is_kept(const api::ResourceChange& step) {
     return step.action == PlanAction::keep;
 }
 
-std::string with_error_name(const base::Error& error) {
-    std::string_view detail = error.detail;
-    if (detail.ends_with('.')) detail.remove_suffix(1);
-    return fmt::format("{} ({}).", detail, kafka::name(error.code));
-}
-
 base::Error apply_cancelled() {
-    return {kafka::ErrorCode::operation_not_attempted, "The apply was cancelled."};
+    return {base::ErrorCategory::aborted, "The apply was cancelled."};
 }
 
 /// Plans one command, and carries out that plan.
@@ -87,7 +81,7 @@ private:
 
 base::Result<> ResourceReconciler::check_readable() const {
     if (api::has_pipelines(desired_))
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "The sections functions, mappings and firehose need a cluster of a local AWS "
                            "account. Name the data folder of a cluster of the window or of 'ripariumctl aws "
                            "serve', or remove these sections.");
@@ -102,16 +96,16 @@ base::Result<> ResourceReconciler::check_readable() const {
         if (!needed) continue;
         const std::string message = unavailable_message(type, error) +
                                     " Remove this section, or enable the feature and permit access to it.";
-        return base::Error(error.code, api::located_message(desired_, type, {}, {}, message));
+        return base::Error(error, api::located_message(desired_, type, {}, {}, message));
     }
     if (!desired_.topics) return {};
     for (const api::TopicSpec& topic : *desired_.topics) {
         const auto found = current_.unreadable_configs.find(topic.name);
         if (found == current_.unreadable_configs.end() || (topic.config.empty() && !command_.prune)) continue;
         const std::string message = fmt::format("The configs of topic {} cannot be read: {}", topic.name,
-                                                with_error_name(found->second));
-        return base::Error(found->second.code, api::located_message(desired_, api::ResourceType::topic,
-                                                                    topic.name, "config", message));
+                                                found->second.with_name() + '.');
+        return base::Error(found->second, api::located_message(desired_, api::ResourceType::topic, topic.name,
+                                                               "config", message));
     }
     return {};
 }
@@ -130,7 +124,7 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
         if (topic.seed.empty()) continue;
         const auto missing = co_await missing_seed_records(client_, topic, !command_.tolerate_drift);
         if (!missing)
-            co_return base::Error(missing.error().code,
+            co_return base::Error(missing.error(),
                                   api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
                                                        missing.error().detail));
         if (missing->records.empty()) found->seed = topic.seed;
@@ -173,7 +167,7 @@ base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Reje
                             : error.code == kafka::ErrorCode::invalid_partitions       ? "partitions"
                                                                                        : "";
         reject(api::ResourceType::topic, name, field,
-               fmt::format("The cluster rejects topic {}: {}", name, with_error_name(error)));
+               fmt::format("The cluster rejects topic {}: {}", name, error.with_name() + '.'));
     }
     return {};
 }
@@ -195,7 +189,7 @@ Awaitable<base::Result<>> ResourceReconciler::send_validatable(const ResourceReq
     if (!quotas) co_return quotas.error();
     for (const auto& [entity, error] : *quotas)
         reject(api::ResourceType::quota, api::quota_description(entity), {},
-               "The cluster rejects the quota: " + with_error_name(error));
+               "The cluster rejects the quota: " + error.with_name() + '.');
     co_return base::Result<>();
 }
 
@@ -218,7 +212,7 @@ Awaitable<base::Result<>> ResourceReconciler::plan() {
 base::Result<> ResourceReconciler::first_impossible() const {
     const auto found = std::ranges::find(changes_, PlanAction::impossible, &api::ResourceChange::action);
     if (found == changes_.end()) return {};
-    return base::Error(kafka::ErrorCode::invalid_request, found->note);
+    return base::Error(base::ErrorCategory::invalid_argument, found->note);
 }
 
 base::Result<> ResourceReconciler::check_applicable() const {
@@ -231,7 +225,7 @@ base::Result<> ResourceReconciler::check_applicable() const {
         const auto found = confirmed.find({step.type, step.name});
         if (api::deletes_something(step) && (found == confirmed.end() || *found->second != step))
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 fmt::format("The cluster has changed since the plan was made: {} {} would now be "
                             "pruned. Review the new plan.",
                             api::resource_type_name(step.type), step.name));
@@ -266,7 +260,7 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
 
 Awaitable<base::Result<>> ResourceReconciler::apply_security(const ResourceRequests& requests) {
     const auto about = [](const std::string& what, const base::Error& error) {
-        return base::Error(error.code, fmt::format("Cannot {}: {}", what, with_error_name(error)));
+        return base::Error(error, fmt::format("Cannot {}: {}", what, error.with_name() + '.'));
     };
     for (const api::UserSpec* user : requests.new_credentials) {
         const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
@@ -302,7 +296,7 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
         if (done) continue;
         lost_race_ |= done.error().code == kafka::ErrorCode::out_of_order_sequence_number;
         reject(api::ResourceType::topic, topic->name, "seed",
-               fmt::format("Cannot seed topic {}: {}", topic->name, with_error_name(done.error())));
+               fmt::format("Cannot seed topic {}: {}", topic->name, done.error().with_name() + '.'));
         co_return first_impossible();
     }
     if (is_cancelled_()) co_return apply_cancelled();
@@ -327,7 +321,7 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
         if (done && applies) {
             done = co_await reconciler.apply();
             if (!done)
-                done = base::Error(done.error().code,
+                done = base::Error(done.error(),
                                    done.error().detail +
                                        " Other steps may have been carried out. Apply again to do the rest.");
         }

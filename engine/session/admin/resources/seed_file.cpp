@@ -13,7 +13,7 @@ base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& 
     constexpr std::int64_t max_bytes = 64 << 20;
     constexpr std::size_t max_records = 1'000'000;
     const auto invalid = [&](std::string_view why) {
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{}: {}{}", path, why, why.ends_with('.') ? "" : "."));
     };
     std::error_code error;

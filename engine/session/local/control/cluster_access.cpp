@@ -25,7 +25,7 @@ base::Result<> check_context_cluster_id(const api::Context& context, client::Clu
 }
 
 base::Error read_only_context_error(const std::string& name) {
-    return base::Error(kafka::ErrorCode::policy_violation,
+    return base::Error(base::ErrorCategory::refused,
                        fmt::format("The context {0} is read-only. Allow writes in the window, or with: "
                                    "ripariumctl context set {0} --read-write",
                                    name));
@@ -46,7 +46,7 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
     const auto socket = connect_control_socket(data_dir);
     if (!socket)
         return base::Error(
-            kafka::ErrorCode::broker_not_available,
+            base::ErrorCategory::unavailable,
             fmt::format("The cluster in {} is not running. Start it first.", data_dir.string()));
     ::close(*socket);
     const auto owner = load_admin_connection(data_dir);
@@ -70,7 +70,7 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
 
 base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode) {
     if (cluster.context.empty() == cluster.data_dir.empty())
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "Name either a context or a local cluster's data folder.");
     return cluster.context.empty() ? options_of_running_cluster(cluster.data_dir)
                                    : options_of_saved_context(cluster.context, mode);
@@ -83,7 +83,7 @@ base::Result<> check_write_access(const api::ClusterRef& cluster) {
     const auto context = std::ranges::find(*saved, cluster.context, &api::Context::name);
     if (context == saved->end())
         return base::Error(
-            kafka::ErrorCode::policy_violation,
+            base::ErrorCategory::refused,
             fmt::format("The context {} was removed or cannot be read. Add it again.", cluster.context));
     if (context->read_only) return read_only_context_error(cluster.context);
     return {};

@@ -11,7 +11,7 @@ enum class AccessMode { read, write };
 
 /// For a context, it blocks for up to 10 s to check the cluster's ID.
 /// A local cluster is accessed as its owner. Fails if it is not running. With AccessMode::write, a read-only
-/// context fails with POLICY_VIOLATION.
+/// context fails with `refused`.
 base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode);
 
 /// Fails if `cluster` is a saved context that is now read-only, removed or unreadable. It never uses the

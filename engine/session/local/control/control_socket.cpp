@@ -21,8 +21,8 @@ namespace asio = boost::asio;
 namespace fs = std::filesystem;
 using asio::local::stream_protocol;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -160,7 +160,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
     if (!error) state->acceptor.listen(stream_protocol::acceptor::max_listen_connections, error);
     if (error)
         return Error(
-            ErrorCode::kafka_storage_error,
+            ErrorCategory::io,
             fmt::format("Cannot create {} ({}), so ripariumctl will not be able to reach this cluster.",
                         path.string(), error.message()));
     state->accept();
@@ -175,7 +175,7 @@ ControlSocket::~ControlSocket() {
 
 Result<int> connect_control_socket(const fs::path& folder) {
     if (std::error_code error; fs::is_symlink(folder / control_socket_name, error))
-        return Error(ErrorCode::broker_not_available,
+        return Error(ErrorCategory::unavailable,
                      fmt::format("{} is a symbolic link, and could lead to another program. Remove it.",
                                  (folder / control_socket_name).string()));
     const SocketPath path(folder);
@@ -186,7 +186,7 @@ Result<int> connect_control_socket(const fs::path& folder) {
     if (socket >= 0 && ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
         if (peer_is_this_user(socket)) return socket;
         ::close(socket);
-        return Error(ErrorCode::broker_not_available,
+        return Error(ErrorCategory::unavailable,
                      fmt::format("The control socket in {} belongs to a process of another user. Run this "
                                  "command as that user.",
                                  folder.string()));
@@ -195,13 +195,13 @@ Result<int> connect_control_socket(const fs::path& folder) {
     if (socket >= 0) ::close(socket);
     const std::string name = folder.string();
     if (reason == ENOENT && !fs::exists(folder))
-        return Error(ErrorCode::broker_not_available, fmt::format("There is no folder {}.", name));
+        return Error(ErrorCategory::unavailable, fmt::format("There is no folder {}.", name));
     if (reason == ENOENT || reason == ECONNREFUSED)
-        return Error(ErrorCode::broker_not_available,
+        return Error(ErrorCategory::unavailable,
                      fmt::format("No cluster is running on {}. Start it with 'ripariumctl serve' or in the "
                                  "window.",
                                  name));
-    return Error(ErrorCode::broker_not_available,
+    return Error(ErrorCategory::unavailable,
                  fmt::format("The cluster on {} cannot be reached: {}.", name, std::strerror(reason)));
 }
 

@@ -67,7 +67,7 @@ void DocumentField::fail(std::string_view message, const DocumentField* line_of)
     std::string text = fmt::format("{}: {}", place.location(), message);
     // A stranger's key could hold a terminal's escape sequence.
     std::ranges::replace_if(text, [](char c) { return c >= 0 && c < ' '; }, '?');
-    errors_->first = base::Error(kafka::ErrorCode::invalid_request, std::move(text));
+    errors_->first = base::Error(base::ErrorCategory::invalid_argument, std::move(text));
 }
 
 bool DocumentField::expect(FieldKind kind, std::string_view message) const {

@@ -9,8 +9,8 @@ namespace local {
 
 using api::FaultKind;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -257,7 +257,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) 
             // Nodes that were isolated need some time to rejoin.
             waits_.until(all_online, node_start_timeout, [this, request_id](bool in_time) {
                 if (in_time) return responder_.respond(request_id, api::Done{});
-                responder_.fail(request_id, ErrorCode::request_timed_out,
+                responder_.fail(request_id, ErrorCategory::timed_out,
                                 "All faults are cleared, but some nodes are not back online yet.");
             });
         });

@@ -64,7 +64,7 @@ base::Result<std::vector<PartitionLossState>> load_losses(storage::Disk& disk,
             partitions.push_back(loss_state_from_json(entry));
     } catch (const std::exception& error) {
         return base::Error(
-            kafka::ErrorCode::kafka_storage_error,
+            base::ErrorCategory::io,
             fmt::format("{} cannot be read ({}), so record losses from before this start are not reported.",
                         path.string(), error.what()));
     }

@@ -6,8 +6,8 @@ namespace local {
 
 using api::NodeState;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -35,7 +35,7 @@ NodeHost* NodeCommands::find_running(api::RequestId request_id, api::NodeRef ref
 }
 
 void NodeCommands::reject_request(api::RequestId request_id, std::string message) {
-    responder_.fail(request_id, ErrorCode::invalid_request, std::move(message));
+    responder_.fail(request_id, ErrorCategory::invalid_argument, std::move(message));
 }
 
 void NodeCommands::record_node_down(api::FaultKind kind, api::NodeRef node) {
@@ -96,7 +96,7 @@ void NodeCommands::await_online(api::NodeRef ref, Done done) {
     waits_.until(online, node_start_timeout, [this, ref, done = std::move(done)](bool in_time) {
         if (in_time) return done({});
         if (waits_.closed()) return done(cluster_stopped());
-        done(Error(ErrorCode::request_timed_out,
+        done(Error(ErrorCategory::timed_out,
                    fmt::format("{} is running, but has not joined the cluster. Check that it can connect to "
                                "a majority of the controllers.",
                                name_of(ref))));

@@ -16,7 +16,7 @@ base::Result<base::JsonObject> read_json_object(const std::filesystem::path& fil
     if (!content) return content.error();
     auto object = base::parse_object(base::as_text(*content));
     if (!object)
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is not a JSON object. Repair or delete it.", file.string()));
     return std::move(*object);
 }

@@ -74,7 +74,7 @@ base::Result<> check_remote_store_approved(const fs::path& data_dir, const api::
     const api::ApprovalStatus status = store.status_of(remote_store_approval(data_dir, config));
     if (status.approved) return {};
     return base::Error(
-        kafka::ErrorCode::policy_violation,
+        base::ErrorCategory::refused,
         fmt::format("The remote store {} is not approved, and would receive the cluster's records. Review it "
                     "with 'ripariumctl approval list PATH', where PATH is the cluster file or {}.",
                     status.display_value, data_dir.string()));
@@ -131,7 +131,7 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
             }
         }
         if (error && fs::is_directory(current, ignored) && ::access(current.c_str(), X_OK) == 0)
-            return base::Error(kafka::ErrorCode::kafka_storage_error,
+            return base::Error(base::ErrorCategory::io,
                                fmt::format("{} cannot be checked for symbolic links: {}. Make it readable.",
                                            current.string(), error.message()));
     }
@@ -143,7 +143,7 @@ base::Result<> check_symlinks(const fs::path& folder, const ApprovalStore& store
     if (!links) return links.error();
     for (const api::Approval& link : *links)
         if (!store.contains(link))
-            return base::Error(kafka::ErrorCode::policy_violation,
+            return base::Error(base::ErrorCategory::refused,
                                fmt::format("The symbolic link {} is not approved, and could redirect writes "
                                            "outside the folder. Remove it, or review it with 'ripariumctl "
                                            "approval list {}'.",

@@ -14,7 +14,7 @@ api::Approval reach_approval(const std::filesystem::path& data_dir, api::Listene
 api::Approval connectors_approval(const std::filesystem::path& data_dir);
 api::Approval remote_store_approval(const std::filesystem::path& data_dir,
                                     const api::RemoteStoreConfig& config);
-/// Fails with POLICY_VIOLATION unless the store is the default one or is approved.
+/// Fails with `refused` unless the store is the default one or is approved.
 base::Result<> check_remote_store_approved(const std::filesystem::path& data_dir,
                                            const api::RemoteStoreConfig& config,
                                            const ApprovalStore& store = {});

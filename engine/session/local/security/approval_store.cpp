@@ -143,7 +143,7 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
     }
     if (root_.empty())
         return base::Error(
-            kafka::ErrorCode::kafka_storage_error,
+            base::ErrorCategory::io,
             "Approvals cannot be stored, because there is no home folder. Set XDG_STATE_HOME.");
     const fs::path file = file_of(approval);
     std::error_code error;
@@ -152,7 +152,7 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
     else
         fs::remove(file, error);
     if (error)
-        return base::Error(kafka::ErrorCode::kafka_storage_error,
+        return base::Error(base::ErrorCategory::io,
                            fmt::format("Approvals cannot be stored in {}: {}. Make it writable, or set "
                                        "XDG_STATE_HOME.",
                                        root_.string(), error.message()));

@@ -13,7 +13,7 @@ namespace local {
 
 namespace fs = std::filesystem;
 using base::Error;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -44,7 +44,7 @@ base::Result<crypto::SecretKey> AtRest::load_master_key() const {
     if (!master_key_.place.entry.empty()) return crypto::SecretKey::parse(master_key_.secret);
     if (master_key_.place.file.empty())
         return Error(
-            ErrorCode::kafka_storage_error,
+            ErrorCategory::io,
             fmt::format(
                 "The cluster in {} is encrypted: specify its master key file (--master-key FILE). A key in "
                 "the desktop keyring can be saved to a file under Security, Encryption at rest",
@@ -52,15 +52,14 @@ base::Result<crypto::SecretKey> AtRest::load_master_key() const {
     std::error_code error;
     if (!fs::exists(master_key_.place.file, error))
         return Error(
-            ErrorCode::kafka_storage_error,
+            ErrorCategory::io,
             fmt::format(
                 "The master key {} is missing, and without it nothing in {} can be read. Nothing was changed",
                 master_key_.place.file, data_dir_.string()));
     const auto text = storage::read_private_file(master_key_.place.file);
     if (!text) return text.error();
     auto key = crypto::SecretKey::parse(*text);
-    if (!key)
-        return Error(key.error().code, fmt::format("{}: {}", master_key_.place.file, key.error().detail));
+    if (!key) return Error(key.error(), fmt::format("{}: {}", master_key_.place.file, key.error().detail));
     return key;
 }
 
@@ -81,9 +80,8 @@ base::Result<crypto::Keyring> AtRest::read() const {
     if (!text) return text.error();
     auto ring = crypto::Keyring::parse(*text, *key);
     if (!ring)
-        return Error(
-            ring.error().code,
-            fmt::format("{}: {}", master_key_.place.file + master_key_.place.entry, ring.error().detail));
+        return Error(ring.error(), fmt::format("{}: {}", master_key_.place.file + master_key_.place.entry,
+                                               ring.error().detail));
     return ring;
 }
 
@@ -103,7 +101,7 @@ base::Result<crypto::Keyring> AtRest::open() const {
 
 base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(crypto::Keyring&)>& with) const {
     if (!is_encrypted())
-        return Error(ErrorCode::resource_not_found,
+        return Error(ErrorCategory::not_found,
                      fmt::format("The cluster in {} is not encrypted", data_dir_.string()));
     const storage::DirectoryLock lock(file_.parent_path());
     auto ring = read();
@@ -306,7 +304,7 @@ private:
         (void)plain_.remove(fs::path(path) += rewritten_suffix); // The partial copy may fill the disk.
         if (const auto readable = read_to_end(encrypted_, path); !readable)
             return unreadable(path.parent_path(), readable.error());
-        return Error(rewritten.error().code,
+        return Error(rewritten.error(),
                      fmt::format("Cannot {} {}, which needs {} bytes of free disk space for a copy: {}",
                                  goal_ == Goal::decrypt ? "decrypt" : "encrypt", path.string(), size,
                                  rewritten.error().detail));
@@ -333,7 +331,7 @@ base::Result<> set_enforced(const AtRest& keys, bool enforced) {
 
 base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
     if (const std::string& key = master_key_.place.file; !key.empty() && is_inside_folder(key, data_dir_))
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is inside the data folder, where it protects nothing and could itself "
                                  "be encrypted. Keep the master key elsewhere",
                                  key));
@@ -375,11 +373,11 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
 base::Result<> AtRest::check_unused(std::uint32_t key) const {
     auto files = files_by_key();
     if (files[unreadable] > 0)
-        return Error(ErrorCode::kafka_storage_error,
+        return Error(ErrorCategory::io,
                      fmt::format("Not all files in {} can be read, and they may need key {}.",
                                  data_dir_.string(), key));
     if (files[key] == 0) return check_key_unused_remotely(data_dir_, key);
-    return Error(ErrorCode::invalid_request,
+    return Error(ErrorCategory::invalid_argument,
                  fmt::format("{} files still have key {}, and would be lost with it. Re-encrypt them first.",
                              files[key], key));
 }
@@ -389,7 +387,7 @@ base::Result<> AtRest::check_keyring() const {
     auto files = files_by_key("controller-");
     files.erase(unreadable); // The node reports unreadable files itself.
     if (files.empty()) return {};
-    return Error(ErrorCode::kafka_storage_error,
+    return Error(ErrorCategory::io,
                  fmt::format("The cluster is encrypted, and {} with its keys is missing. Restore the file; "
                              "nothing was changed",
                              file_.string()));

@@ -10,10 +10,6 @@ namespace local {
 
 namespace {
 
-api::ResponseBody failed(const base::Error& error) {
-    return api::Failed{error.code, error.detail};
-}
-
 api::Certificate to_api_certificate(const crypto::CertificateInfo& info) {
     api::Certificate certificate;
     certificate.subject = info.subject;
@@ -34,14 +30,14 @@ struct CertificateHandlers {
         api::CertificatesResponse response;
         if (!secrets.exists()) return response;
         const auto root = secrets.ca_info();
-        if (!root) return failed(root.error());
+        if (!root) return api::Failed(root.error());
         response.authority = to_api_certificate(*root);
         const auto nodes = secrets.nodes();
-        if (!nodes) return failed(nodes.error());
+        if (!nodes) return api::Failed(nodes.error());
         for (const auto& [name, info] : *nodes)
             response.brokers.emplace_back(to_api_certificate(info)).imported_for = imported_broker_id(name);
         const auto issued = secrets.issued();
-        if (!issued) return failed(issued.error());
+        if (!issued) return api::Failed(issued.error());
         for (const Secrets::Issued& entry : *issued) {
             api::Certificate& certificate = response.issued.emplace_back(to_api_certificate(entry.info));
             certificate.revoked = entry.revoked;
@@ -51,12 +47,12 @@ struct CertificateHandlers {
         return response;
     }
     Body operator()(const api::IssueCertificate& command) const {
-        if (const auto ready = secrets.prepare(); !ready) return failed(ready.error());
+        if (const auto ready = secrets.prepare(); !ready) return api::Failed(ready.error());
         crypto::CertificateSpec wanted;
         wanted.subject = command.subject;
         wanted.period = crypto::validity_period(base::SystemClock().wall_ms(), command.days);
         const auto made = secrets.issue(wanted);
-        if (!made) return failed(made.error());
+        if (!made) return api::Failed(made.error());
         return export_files(command.folder, [&](const std::string& trusted) {
             auto files = write_client_files(command.folder, *made, trusted, command.password);
             if (!files) discard(made->certificates);
@@ -65,7 +61,7 @@ struct CertificateHandlers {
     }
     Body operator()(const api::RenewCertificate& command) const {
         const auto made = secrets.renew(command.serial, command.days);
-        if (!made) return failed(made.error());
+        if (!made) return api::Failed(made.error());
         return export_files(command.folder, [&](const std::string& trusted) {
             auto files = renew_client_files(command.folder, *made, trusted, command.password);
             if (!files) discard(*made);
@@ -74,26 +70,26 @@ struct CertificateHandlers {
     }
     Body operator()(const api::RevokeCertificate& command) const {
         const auto count = secrets.revoke(command.serial);
-        if (!count) return failed(count.error());
+        if (!count) return api::Failed(count.error());
         if (*count == 0)
-            return failed({kafka::ErrorCode::resource_not_found,
-                           "No such certificate exists, or it is already revoked."});
+            return api::Failed(base::ErrorCategory::not_found,
+                               "No such certificate exists, or it is already revoked.");
         return api::Done{};
     }
     Body operator()(const api::ImportCa& command) const {
         storage::PosixDisk disk;
         const auto certificates = storage::read_file(disk, command.certificate_file, 1U << 20U);
-        if (!certificates) return failed(certificates.error());
+        if (!certificates) return api::Failed(certificates.error());
         const auto key = storage::read_private_file(command.key_file);
-        if (!key) return failed(key.error());
+        if (!key) return api::Failed(key.error());
         const auto done = secrets.import_authority({std::string(base::as_text(*certificates)), *key});
-        return done ? Body(api::Done{}) : failed(done.error());
+        return done ? Body(api::Done{}) : api::Failed(done.error());
     }
     Body operator()(const api::ResetCertificate& command) const {
         const auto done = command.broker
                               ? secrets.reset_server_certificate("broker-" + std::to_string(*command.broker))
                               : secrets.reset_authority();
-        return done ? Body(api::Done{}) : failed(done.error());
+        return done ? Body(api::Done{}) : api::Failed(done.error());
     }
 
 private:
@@ -104,9 +100,9 @@ private:
     template <class Write>
     Body export_files(const std::string& folder, Write write) const {
         const auto trusted = storage::read_private_file(secrets.trusted());
-        if (!trusted) return failed(trusted.error());
+        if (!trusted) return api::Failed(trusted.error());
         auto files = write(*trusted);
-        if (!files) return failed(files.error());
+        if (!files) return api::Failed(files.error());
         return api::FilesResponse{folder, std::move(*files)};
     }
 };
@@ -122,7 +118,8 @@ api::ResponseBody handle_certificate_command(Secrets& secrets, const std::string
     const auto parsed =
         security::PrincipalRules::parse(rules); // The brokers have validated the rules at startup.
     const CertificateHandlers handlers{secrets, parsed.has_value() ? *parsed : security::PrincipalRules()};
-    api::ResponseBody response = failed(base::Error(kafka::ErrorCode::invalid_request));
+    api::ResponseBody response =
+        api::Failed(base::ErrorCategory::invalid_argument, "The command is not known.");
     command.visit(CertificateCommands(), [&](const auto& entry) { response = handlers(entry); });
     return response;
 }

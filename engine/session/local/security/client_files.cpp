@@ -18,7 +18,7 @@ base::Result<> make_folders(const fs::path& folder) {
     std::error_code error;
     fs::create_directories(folder, error);
     if (!error) return {};
-    return base::Error(ErrorCode::kafka_storage_error,
+    return base::Error(base::ErrorCategory::io,
                        fmt::format("Cannot create {}: {}", folder.string(), error.message()));
 }
 
@@ -103,23 +103,23 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
     std::error_code error;
     if (!fs::exists(folder / (name + ".pem"), error))
         return base::Error(
-            ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("Choose the folder that holds {}.pem: the key is in that file.", name));
     if (password.empty() && fs::exists(folder / (name + ".p12"), error))
         return base::Error(
-            ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
     if (const auto store = storage::read_private_file(folder / (name + ".p12"));
         store && password == default_store_password &&
         !crypto::can_open_store(base::as_bytes(*store), password))
         return base::Error(
-            ErrorCode::invalid_request,
+            base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 has a different password. Specify it with --password-stdin.", name));
     const auto kept = storage::read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const crypto::Identity identity{certificate, crypto::extract_private_key(*kept)};
     if (auto fits = crypto::check_identity(identity, facts->period.from); !fits)
-        return base::Error(fits.error().code,
+        return base::Error(fits.error(),
                            fmt::format("{}: {}", (folder / (name + ".pem")).string(), fits.error().detail));
     return write_files(folder, name, identity, trusted, password);
 }
@@ -129,7 +129,7 @@ base::Result<> write_trusted_file(const fs::path& folder, const std::string& tru
     const fs::path file = folder / "ca.pem";
     if (const auto there = storage::read_file(disk, file); there && base::as_text(*there) != trusted) {
         if (disk.exists(folder / "ca.key"))
-            return base::Error(ErrorCode::invalid_request,
+            return base::Error(base::ErrorCategory::invalid_argument,
                                file.string() + " is the certificate of another CA. Choose another folder.");
         const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
         if (auto moved = disk.rename(file, kept); !moved) return moved;

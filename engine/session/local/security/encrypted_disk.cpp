@@ -15,8 +15,8 @@ namespace local {
 namespace fs = std::filesystem;
 using base::Byte;
 using base::Bytes;
+using base::ErrorCategory;
 using crypto::SealedBlocks;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -65,7 +65,7 @@ private:
     base::Result<std::size_t> read(std::span<Byte> into, std::uint64_t at);
     base::Result<> write(std::span<const Bytes> plain, std::uint64_t page_number);
     base::Error damaged_at(std::uint64_t at) const {
-        return {ErrorCode::kafka_storage_error,
+        return {ErrorCategory::io,
                 fmt::format("{} was changed or damaged near byte {}: it cannot be decrypted. Where another "
                             "node has a replica that was in sync, put a copy of its folder in place of {}",
                             path_.string(), at, path_.parent_path().string())};
@@ -145,14 +145,14 @@ base::Result<> EncryptedFile::apply_file_header(Bytes head) {
     const auto id = SealedBlocks::key_id(head);
     if (!id || (check_name_ && !SealedBlocks::has_name(head, name_)))
         return base::Error(
-            ErrorCode::kafka_storage_error,
+            ErrorCategory::io,
             fmt::format("{} is refused: it {}, so this cluster did not write it there. Put the "
                         "original file back, or remove this one; a broker copies missing "
                         "records from the other replicas",
                         path_.string(), id ? "was encrypted under another name" : "is not encrypted"));
     const auto key = keys_->key(*id);
     if (!key)
-        return base::Error(key.error().code,
+        return base::Error(key.error(),
                            fmt::format("{} cannot be read: {}", path_.string(), key.error().detail));
     blocks_.emplace(**key, head);
     return {};

@@ -1,7 +1,7 @@
 #pragma once
 // A storage::Disk that encrypts everything written through it: segments, indexes, snapshots, checkpoints and
 // the metadata log. Each file records its name, and a file that is unencrypted or was written under another
-// name is rejected with KAFKA_STORAGE_ERROR (decision 0035). meta.properties and the files directly in the
+// name is rejected with `io` (decision 0035). meta.properties and the files directly in the
 // data folder stay unencrypted, because they identify the cluster before a key is available. Threads: as
 // storage::Disk. Format: io/crypto/sealed_blocks.h.
 

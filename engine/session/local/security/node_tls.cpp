@@ -12,8 +12,8 @@
 namespace local {
 
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -29,7 +29,7 @@ Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
     const crypto::CertificateInfo facts = crypto::describe(certificate);
     if (!facts.node)
         return Error(
-            ErrorCode::cluster_authorization_failed,
+            ErrorCategory::permission_denied,
             fmt::format("{} is a client certificate, but this listener is only for the cluster's nodes",
                         facts.subject));
     net::TlsPeer peer;
@@ -53,11 +53,11 @@ net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules r
         const crypto::CertificateInfo facts = crypto::describe(certificate);
         if (facts.node && !is_signed_by_ca(certificate, own_ca))
             return Error(
-                ErrorCode::cluster_authorization_failed,
+                ErrorCategory::permission_denied,
                 fmt::format("{} is a node certificate that this cluster's CA did not sign", facts.subject));
         const auto principal = rules.principal(facts.subject);
         if (!principal)
-            return Error(ErrorCode::cluster_authorization_failed,
+            return Error(ErrorCategory::permission_denied,
                          fmt::format("no rule in {} maps {} to a principal", rules_key, facts.subject));
         net::TlsPeer peer;
         peer.principal = *principal;

@@ -12,7 +12,7 @@
 namespace local {
 
 namespace fs = std::filesystem;
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -43,9 +43,8 @@ base::Result<> validate_ca(const crypto::Identity& authority, base::TimestampMs 
     for (const auto side : {crypto::Side::server, crypto::Side::client})
         if (const auto good = crypto::check_chain(made->certificates, authority.certificates, side, now);
             !good)
-            return base::Error(good.error().code,
-                               "Broker certificates signed by this CA would be rejected: " +
-                                   good.error().detail);
+            return base::Error(good.error(), "Broker certificates signed by this CA would be rejected: " +
+                                                 good.error().detail);
     return {};
 }
 
@@ -81,7 +80,7 @@ base::Result<> remove_nodes_signed_by(const fs::path& folder, const std::string&
         for (const fs::path& file : {fs::path(at->path()).replace_extension(".key"), at->path()})
             if (!fs::remove(file, error) && error)
                 return base::Error(
-                    ErrorCode::kafka_storage_error,
+                    ErrorCategory::io,
                     fmt::format("{} cannot be removed: {}. Delete it before you share the folder.",
                                 file.string(), error.message()));
     }
@@ -145,7 +144,7 @@ base::Result<crypto::Identity> Secrets::signer() const {
     auto ca = read_identity(authority(), folder_ / "ca.key");
     if (!ca) return ca;
     if (const auto good = crypto::check_identity(*ca, clock_.wall_ms()); !good)
-        return base::Error(good.error().code,
+        return base::Error(good.error(),
                            fmt::format("{} cannot sign: {}. Renew the CA under Security, Certificates "
                                        "('ripariumctl certificate reset'), or import another.",
                                        authority().string(), good.error().detail));
@@ -193,7 +192,7 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
     // As in Kafka, a broker starts with an expired certificate. It is reported as a Problem instead.
     const auto info = crypto::describe(identity->certificates);
     if (const auto good = crypto::check_identity(*identity, info ? info->period.from : 0); !good)
-        return base::Error(good.error().code,
+        return base::Error(good.error(),
                            fmt::format("{}: {}", imported.certificates.string(), good.error().detail));
     return imported;
 }
@@ -207,7 +206,7 @@ base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wan
     auto made = crypto::issue(*ca, wanted);
     if (!made) return made;
     if (const auto info = crypto::describe(made->certificates); info && is_node_principal(info->subject))
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            info->subject + " is reserved for a node of the cluster. Choose another name.");
     if (auto kept = store_issued(made->certificates); !kept) return kept.error();
     return made;
@@ -316,7 +315,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     const auto at = std::ranges::find(*all, serial, [](const Issued& each) { return each.info.serial; });
     if (at == all->end() || at->revoked)
         return base::Error(
-            ErrorCode::resource_not_found,
+            ErrorCategory::not_found,
             fmt::format("No valid certificate with serial number {} was issued by this cluster", serial));
     const auto text = storage::read_private_file(folder_ / "issued" / (serial + ".pem"));
     if (!text) return text.error();
@@ -334,12 +333,12 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
     if (!info) return info.error();
     if (!info->authority || !crypto::signed_by(imported.certificates, imported.certificates))
         return base::Error(
-            ErrorCode::invalid_request,
+            ErrorCategory::invalid_argument,
             fmt::format("{} is not a root CA. Import a self-signed CA certificate", info->subject));
     // The imported file is given to every client.
     if (imported.certificates.find("PRIVATE KEY") != std::string::npos)
         return base::Error(
-            ErrorCode::invalid_request,
+            ErrorCategory::invalid_argument,
             "The certificate file also contains a private key. Provide them as two separate files");
     if (auto good = validate_ca(imported, clock_.wall_ms()); !good) return good;
     if (auto made = storage::make_private_folder(folder_); !made) return made;
@@ -385,12 +384,12 @@ base::Result<> Secrets::import_server_certificate(const std::string& name, const
         if (auto info = crypto::describe(authorities); !info) return info.error();
     }
     if (authorities.find("PRIVATE KEY") != std::string::npos)
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "The CA file also contains a private key, which every client would receive");
     if (const auto good =
             crypto::check_chain(identity.certificates, authorities, crypto::Side::server, clock_.wall_ms());
         !good)
-        return base::Error(good.error().code,
+        return base::Error(good.error(),
                            "Clients would reject it as a server certificate: " + good.error().detail);
     const storage::DirectoryLock lock(folder_);
     const auto own = storage::read_private_file(authority());
@@ -410,7 +409,7 @@ base::Result<> Secrets::reset_server_certificate(const std::string& name) {
     const storage::DirectoryLock lock(folder_);
     std::error_code error;
     if (!fs::remove(folder_ / (name + ".own.pem"), error))
-        return base::Error(ErrorCode::resource_not_found,
+        return base::Error(ErrorCategory::not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
     fs::remove(folder_ / (name + ".own.key"), error);
     fs::remove(folder_ / (name + ".signers"), error);

@@ -19,7 +19,7 @@ base::Result<> AccountService::prepare() {
     document_ = std::move(*stored);
     const auto applied = apply(document_.empty() ? "{}" : document_);
     if (applied) return {};
-    return base::Error(applied.error().code,
+    return base::Error(applied.error(),
                        fmt::format("{} cannot be used: {} Without the file, IAM accepts any credentials.",
                                    (cluster_.data_dir.path() / account_file).string(),
                                    applied.error().detail));

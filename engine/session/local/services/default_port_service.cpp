@@ -59,7 +59,7 @@ void DefaultPortService::on_brokers_changed() {
 
 void DefaultPortService::set_default_port(api::RequestId request_id, const api::SetDefaultPort& command) {
     if (cluster_.options.default_port == DefaultPortPolicy::never)
-        return cluster_.responder.fail(request_id, kafka::ErrorCode::invalid_request,
+        return cluster_.responder.fail(request_id, base::ErrorCategory::invalid_argument,
                                        "A cluster of 'ripariumctl run' never takes localhost:9092. Use its "
                                        "KAFKA_BOOTSTRAP_SERVERS variable instead.");
     const DataDir& folder = cluster_.data_dir;
@@ -91,7 +91,7 @@ void DefaultPortService::reconcile() {
         if (row.problem.empty())
             cluster_.responder.respond(request_id, api::Done{});
         else
-            cluster_.responder.fail(request_id, kafka::ErrorCode::network_exception, row.problem);
+            cluster_.responder.fail(request_id, base::ErrorCategory::network, row.problem);
     }
 }
 

@@ -73,8 +73,7 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     command.tolerate_drift = true;
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
         base::Result<> result;
-        if (const auto* failed = body.get_if<api::Failed>())
-            result = base::Error(failed->code, failed->detail);
+        if (const auto* failed = body.get_if<api::Failed>()) result = base::Error(*failed);
         if (const auto* plan = body.get_if<api::PlanResponse>())
             log_applied_plan(*plan, cluster_.options.document);
         // A failure closes the admin connection, whose callback this is.

@@ -72,7 +72,7 @@ api::ResponseBody FaultService::add_rule(const api::FaultRule& rule) {
                               wire::api_name(rule.api));
     if (rule.broker != 0 && !cluster_.fleet->node({api::NodeKind::broker, rule.broker}))
         problem = fmt::format("There is no broker {}.", rule.broker);
-    if (!problem.empty()) return api::Failed{kafka::ErrorCode::invalid_request, problem};
+    if (!problem.empty()) return api::Failed{base::ErrorCategory::invalid_argument, problem};
     cluster_.faults.add_fault({.kind = api::FaultKind::rule, .rule = rule});
     return api::RulesResponse{{request_capture_.rules().back()}};
 }

@@ -6,7 +6,7 @@
 
 namespace local {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 void RollingRestartService::register_commands(router::CommandRouter& router) {
     const router::Precondition running = cluster_.when_running();
@@ -51,7 +51,7 @@ void RollingRestartService::start_maintenance(api::RequestId request_id,
                                               const api::StartMaintenance& command) {
     if (pending_change_)
         return cluster_.responder.fail(
-            request_id, ErrorCode::invalid_request,
+            request_id, ErrorCategory::invalid_argument,
             "A rolling restart is already in progress. Wait until it has finished.");
     if (const auto restartable = services_.encryption.check_restartable(); !restartable)
         return cluster_.responder.respond(request_id, restartable);
@@ -72,14 +72,14 @@ void RollingRestartService::switch_listeners(api::RequestId request_id, const ap
 base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::ListenerPlan& plan) {
     const std::filesystem::path& document = cluster_.options.document;
     if (document.empty() && !cluster_.data_dir.temporary())
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no cluster file in which to save the change. Start it first.");
     auto wanted =
         document.empty() ? base::Result<api::ClusterLayout>(cluster_.layout) : load_document(document);
     if (!wanted) return wanted.error();
     wanted->listeners = plan;
     if (const auto problems = api::problems_of(*wanted); !problems.empty())
-        return base::Error(ErrorCode::invalid_request, problems[0].message);
+        return base::Error(ErrorCategory::invalid_argument, problems[0].message);
     if (!document.empty()) {
         const auto lock = cluster_.data_dir.lock();
         if (!lock) return lock.error();
@@ -103,7 +103,7 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
         for (const node::Listener& listener : node.listeners)
             if (std::ranges::count(active, listener.endpoint, &node::Listener::endpoint) == 0 &&
                 !net::can_bind(listener.endpoint))
-                return base::Error(ErrorCode::invalid_request,
+                return base::Error(ErrorCategory::invalid_argument,
                                    "Another program listens on " + listener.endpoint.text() +
                                        ". Stop that program first; nothing was changed.");
     }
@@ -121,16 +121,16 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
 base::Result<> RollingRestartService::check_can_apply() const {
     if (cluster_.row.state != api::ClusterState::running) return cluster_stopped();
     if (cluster_.row.maintenance || pending_change_)
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "Brokers are already being restarted. Wait until they are back online.");
     for (const NodeHost* node : cluster_.fleet->all())
         if (node->state() != NodeHost::State::up || node->busy() || node->frozen())
-            return base::Error(ErrorCode::invalid_request,
+            return base::Error(ErrorCategory::invalid_argument,
                                node->config().name +
                                    " is not running. Bring it back first; nothing was changed.");
     for (const api::FaultRow& fault : cluster_.faults.all())
         if (fault.kind == api::FaultKind::az_cut)
-            return base::Error(ErrorCode::invalid_request,
+            return base::Error(ErrorCategory::invalid_argument,
                                "AZ " + fault.az + " is cut off. Heal it first; nothing was changed.");
     return services_.encryption.check_restartable();
 }
@@ -138,13 +138,13 @@ base::Result<> RollingRestartService::check_can_apply() const {
 void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout wanted, bool approves_reach) {
     router::Responder& responder = cluster_.responder;
     if (const auto problems = api::problems_of(wanted); !problems.empty())
-        return responder.fail(request_id, ErrorCode::invalid_request, problems[0].message);
+        return responder.fail(request_id, ErrorCategory::invalid_argument, problems[0].message);
     if (const auto possible = check_can_apply(); !possible) return responder.respond(request_id, possible);
     const api::ListenerReach reach = wanted.listeners.reach;
     const auto host = public_host(approves_reach ? reach : services_.approvals.approved_reach(reach));
-    if (!host) return responder.fail(request_id, host.error().code, host.error().detail);
+    if (!host) return responder.fail(request_id, host.error());
     auto plan = plan_for(wanted, *host);
-    if (!plan) return responder.fail(request_id, plan.error().code, plan.error().detail);
+    if (!plan) return responder.fail(request_id, plan.error());
     Fleet& fleet = *cluster_.fleet;
     const bool affects_controllers = is_in_cluster_tls(wanted) != is_in_cluster_tls(cluster_.layout) ||
                                      wanted.broker_config != cluster_.layout.broker_config ||
@@ -180,7 +180,7 @@ void RollingRestartService::await_healthy(NodeHost::Done done) {
     const auto report = [this, done](bool) {
         if (std::exchange(cluster_.row.maintenance, {})) cluster_.publish_row();
         if (!stop_requested_ && !cluster_.waits.closed()) return done({});
-        done(base::Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
+        done(base::Error(ErrorCategory::aborted, "Maintenance was stopped."));
     };
     // A wait longer than a leader election is shown to the user, who can then see the cause and cancel it.
     cluster_.waits.until(is_over, election_time, [this, is_over, report](bool in_time) {
@@ -218,9 +218,9 @@ void RollingRestartService::finish(const api::ResponseBody& outcome) {
     const auto* failed = outcome.get_if<api::Failed>();
     if (!failed) return cluster_.responder.respond(*request_id, outcome);
     cluster_.responder.fail(
-        *request_id, failed->code,
-        "The change is saved, but nodes that have not restarted still use the old settings: " +
-            failed->detail);
+        *request_id,
+        {*failed, "The change is saved, but nodes that have not restarted still use the old settings: " +
+                      failed->detail});
 }
 
 void RollingRestartService::update_outdated_nodes() {

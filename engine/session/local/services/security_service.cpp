@@ -7,7 +7,7 @@
 
 namespace local {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -151,14 +151,14 @@ void SecurityService::manage_certificates(api::RequestId request_id, const api::
 void SecurityService::test_connection(api::RequestId request_id, const api::TryConnection& command) {
     router::Responder& responder = cluster_.responder;
     if (command.certificate.ends_with(".p12"))
-        return responder.fail(request_id, ErrorCode::invalid_request,
+        return responder.fail(request_id, ErrorCategory::invalid_argument,
                               "Choose the .pem file beside it: it has the same certificate.");
     client::ConnectionOptions options;
     options.client_id = "riparium-trial";
     if (api::encrypts(command.listener)) {
         auto context = net::TlsContext::client(
             {command.certificate, command.certificate, tls_->secrets().trusted(), {}});
-        if (!context) return responder.fail(request_id, context.error().code, context.error().detail);
+        if (!context) return responder.fail(request_id, context.error());
         options.tls = std::move(*context);
     }
     if (!command.user.empty()) {
@@ -176,7 +176,7 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
                 cluster_.state.online({api::NodeKind::broker, broker.id.value}))
                 endpoints.push_back(listener.endpoint);
     if (endpoints.empty())
-        return responder.fail(request_id, ErrorCode::invalid_request,
+        return responder.fail(request_id, ErrorCategory::invalid_argument,
                               cluster_.layout.listeners.is_open(command.listener)
                                   ? "No broker is online."
                                   : "This listener is closed.");
@@ -185,10 +185,10 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
     };
     admin_.execute(connect, [this, request_id, denied_before = cluster_.network_rules->refused()](
                                 const base::Result<>& result) {
-        if (result || result.error().code != ErrorCode::network_exception ||
+        if (result || !result.error().is(ErrorCategory::network) ||
             cluster_.network_rules->refused() == denied_before)
             return cluster_.responder.respond(request_id, result);
-        cluster_.responder.fail(request_id, ErrorCode::network_exception,
+        cluster_.responder.fail(request_id, ErrorCategory::network,
                                 "No network rule allows the connection. Add one under Security, Network.");
     });
 }

@@ -36,12 +36,12 @@ base::Result<> validate_static_settings(const api::ClusterLayout& layout) {
         metadata::validate_static_broker_configs({layout.broker_config.begin(), layout.broker_config.end()});
     if (!valid) return valid;
     if (const auto problem = api::tiered_storage_problem(layout))
-        return base::Error(kafka::ErrorCode::invalid_config, problem->message);
+        return base::Error(base::ErrorCategory::invalid_config, problem->message);
     auto settings = node_settings(layout);
     if (metadata::parse_integer(settings["broker.heartbeat.interval.ms"]) <
         metadata::parse_integer(settings["broker.session.timeout.ms"]))
         return {};
-    return base::Error(kafka::ErrorCode::invalid_config,
+    return base::Error(base::ErrorCategory::invalid_config,
                        "Brokers would be fenced between two heartbeats: broker.heartbeat.interval.ms must be "
                        "less than broker.session.timeout.ms.");
 }

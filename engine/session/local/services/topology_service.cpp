@@ -59,19 +59,18 @@ void TopologyService::export_to_kafka(api::RequestId request_id) {
         return responder.respond(request_id, stopped);
     if (cluster_.data_dir.path().empty())
         return responder.fail(
-            request_id, kafka::ErrorCode::invalid_request,
+            request_id, base::ErrorCategory::invalid_argument,
             "This cluster has no persistent data. Give it a data folder and start it once.");
     if (exporting_.exchange(true))
         return responder.fail(
-            request_id, kafka::ErrorCode::invalid_request,
+            request_id, base::ErrorCategory::invalid_argument,
             "The cluster is already being exported. Wait until its remote segments are downloaded.");
     export_thread_ =
         std::jthread([this, &responder, request_id, folder = cluster_.data_dir.path()](std::stop_token stop) {
             const auto exported = write_kafka_export(folder, {std::move(stop), {}});
             exporting_ = false;
             cluster_.control.post([&responder, request_id, exported] {
-                if (!exported)
-                    return responder.fail(request_id, exported.error().code, exported.error().detail);
+                if (!exported) return responder.fail(request_id, exported.error());
                 responder.respond(request_id, api::ResponseBody(*exported));
             });
         });

@@ -34,7 +34,7 @@ base::Result<RemoteStoreSpec> spec_of_last_run(const std::filesystem::path& data
     if (!cluster_id) return cluster_id.error();
     if (!list->layout || !list->layout->tiered_storage || !*cluster_id)
         return base::Error(
-            kafka::ErrorCode::invalid_config,
+            base::ErrorCategory::invalid_config,
             fmt::format("{} names no remote store. Start the cluster once with tiered storage.",
                         (data_dir / node_list_name).string()));
     return RemoteStoreSpec{*list->layout->tiered_storage, data_dir, **cluster_id};

@@ -35,7 +35,7 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
     const auto raw = open_offline_store(data_dir, access);
     auto objects = raw ? (*raw)->list({}, {}) : raw.error();
     if (!objects)
-        return base::Error(objects.error().code,
+        return base::Error(objects.error(),
                            "Encryption at rest covers the remote segments, which cannot be accessed: " +
                                objects.error().detail);
     std::erase_if(*objects, [](const ObjectInfo& object) {
@@ -53,7 +53,7 @@ Result<> check_segment_listed(const RemoteListing& listing, const tiering::Segme
         const std::string key = remote_storage::object_key(segment, part);
         if (std::ranges::binary_search(listing.objects, key, {}, &ObjectInfo::key)) continue;
         return base::Error(
-            kafka::ErrorCode::kafka_storage_error,
+            base::ErrorCategory::io,
             fmt::format("The remote object {} is missing, and could not be restored after this change. "
                         "Restore it first. To give up its records and all earlier ones, start the cluster "
                         "and run 'ripariumctl topic delete-records {} -p {} --offset {}'.",
@@ -119,7 +119,7 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();
     if (listing->raw && goal == RewriteGoal::encrypt && !ring.enforced())
-        return base::Error(kafka::ErrorCode::invalid_request,
+        return base::Error(base::ErrorCategory::invalid_argument,
                            "The remote segments cannot be checked, because an encryption or decryption was "
                            "interrupted. Start the cluster once, and then re-encrypt it.");
     const auto keys = std::make_shared<SharedKeyring>(ring);
@@ -165,7 +165,7 @@ Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) 
     const auto oldest = storage::read_private_file(data_dir / oldest_remote_key_file);
     if (oldest && key < storage::parse_number<std::uint32_t>(*oldest).value_or(0)) return {};
     return base::Error(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         fmt::format(
             "Remote segments may still have key {}, and would be lost with it. Re-encrypt them first.", key));
 }
@@ -177,7 +177,7 @@ Result<std::map<std::uint32_t, std::int64_t>> remote_segments_by_key(const fs::p
     for (const ObjectInfo& object : listing->objects) {
         if (!object.key.ends_with(".log")) continue;
         const auto key = data_key_of(*listing->raw, object);
-        if (!key && key.error().code != kafka::ErrorCode::resource_not_found) return key.error();
+        if (!key && !key.error().is(base::ErrorCategory::not_found)) return key.error();
         if (key && *key) ++segments[**key];
     }
     return segments;

@@ -92,7 +92,7 @@ Result<> RemoteRestore::plan_replica(PartitionPlan& partition, std::unique_ptr<s
         const auto found = view.from(next);
         const Offset available = found == view.ranges().end() ? end : std::min(found->offsets.start, end);
         if (available > next)
-            return base::Error(kafka::ErrorCode::kafka_storage_error,
+            return base::Error(base::ErrorCategory::io,
                                fmt::format("Offset {} of {} is in neither tier. Start the cluster until this "
                                            "replica is in sync, or delete the "
                                            "records before offset {}.",
@@ -114,7 +114,7 @@ Result<> RemoteRestore::check_space() {
     if (!space) return space.error();
     if (bytes_ <= space->free) return {};
     return base::Error(
-        kafka::ErrorCode::kafka_storage_error,
+        base::ErrorCategory::io,
         fmt::format(
             "They need {} MiB for all replicas in {}, and {} MiB are free. Free some space, move the data "
             "folder to a larger disk, or lower the topics' retention.",
@@ -192,7 +192,7 @@ Result<std::vector<std::string>> restore_remote_segments(storage::Disk& disk, co
     auto done = restore.plan(image, topics);
     if (done) done = restore.run(options);
     if (done) return topics;
-    return base::Error(done.error().code,
+    return base::Error(done.error(),
                        "Cannot bring the remote segments back for Apache Kafka. " + done.error().detail);
 }
 

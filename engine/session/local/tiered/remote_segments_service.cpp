@@ -9,8 +9,8 @@
 
 namespace local {
 
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 using remote_storage::ObjectStore;
 
 namespace {
@@ -31,9 +31,7 @@ public:
     void preallocate(std::uint64_t, std::uint64_t) override {}
 
 private:
-    static base::Error read_only() {
-        return {ErrorCode::kafka_storage_error, "A remote segment is read-only."};
-    }
+    static base::Error read_only() { return {ErrorCategory::io, "A remote segment is read-only."}; }
 
     ObjectStore& store_;
     const tiering::SegmentMetadata& segment_;

@@ -13,8 +13,8 @@
 namespace local {
 
 namespace fs = std::filesystem;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 using remote_storage::ObjectStore;
 
 namespace {
@@ -78,7 +78,7 @@ public:
 private:
     Result<> check(const std::stop_token& stop) const {
         const auto owned = fence_.check(stop);
-        return owned ? owned : base::Error(ErrorCode::kafka_storage_error, owned.error().detail);
+        return owned ? owned : base::Error(ErrorCategory::io, owned.error().detail);
     }
 
     const StoreFence fence_;
@@ -94,7 +94,7 @@ Result<std::string> StoreFence::own_generation(const std::stop_token& stop) cons
     if (!is_shared_) return std::string();
     std::array<base::Byte, 128> bytes{};
     const auto size = raw_->read(generation_key, bytes, 0, stop);
-    if (!size && size.error().code == ErrorCode::resource_not_found) return std::string();
+    if (!size && size.error().is(ErrorCategory::not_found)) return std::string();
     if (!size) return size.error();
     std::string stored(base::as_text(base::Bytes(bytes).first(*size)));
     // The list is read second, so that it includes what a concurrent advance() has stored.
@@ -104,7 +104,7 @@ Result<std::string> StoreFence::own_generation(const std::stop_token& stop) cons
         stored.find('@') != std::string::npos && !stored.ends_with(holder_suffix(data_dir_));
     if (!is_held_elsewhere && std::ranges::count(*listed, stored) > 0) return stored;
     return base::Error(
-        ErrorCode::policy_violation,
+        ErrorCategory::refused,
         fmt::format("Another copy of this cluster has used the remote store (see {0}), so {1} is an outdated "
                     "backup or copy, and could delete that cluster's segments. Use the newer data folder. If "
                     "it is lost, or this store is a copy too, run 'ripariumctl tiered-storage take-over -d "

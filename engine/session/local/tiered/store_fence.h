@@ -3,7 +3,7 @@
 // the data folder lists those that it has written. A folder that does not list the store's generation is
 // fenced, because another copy has used the store since the two diverged.
 //
-// Thread: any that may block; calls may run concurrently. Errors: POLICY_VIOLATION if the folder is fenced,
+// Thread: any that may block; calls may run concurrently. Errors: `refused` if the folder is fenced,
 // otherwise those of the store. Source: decision 0113.
 
 #include "session/local/tiered/remote_store_factory.h"
@@ -48,7 +48,7 @@ private:
 
 /// Whether the result of a StoreFence call means that the folder is fenced.
 inline bool is_fenced(const base::Result<>& result) {
-    return !result && result.error().code == kafka::ErrorCode::policy_violation;
+    return !result && result.error().is(base::ErrorCategory::refused);
 }
 
 } // namespace local

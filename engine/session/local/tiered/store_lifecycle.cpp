@@ -57,9 +57,9 @@ std::string store_root_text(const RemoteStoreSpec& spec) {
 }
 
 base::Error segments_remain(const RemoteStoreSpec& spec, const base::Error& cause) {
-    return {cause.code, fmt::format("Remote segments remain in {}. Delete them yourself, unless a copy of "
-                                    "this cluster uses them. Cause: {}",
-                                    store_root_text(spec), cause.detail)};
+    return {cause, fmt::format("Remote segments remain in {}. Delete them yourself, unless a copy of "
+                               "this cluster uses them. Cause: {}",
+                               store_root_text(spec), cause.detail)};
 }
 
 } // namespace
@@ -76,7 +76,7 @@ Result<> check_store_change(const fs::path& data_dir, const api::RemoteStoreConf
     // The old store is gone if the user has moved the segments.
     const auto found = list_segment_objects(to, stop);
     if (found && !found->empty() && (!left || std::ranges::includes(*found, *left))) return {};
-    return base::Error(kafka::ErrorCode::invalid_config,
+    return base::Error(base::ErrorCategory::invalid_config,
                        fmt::format("The remote store cannot be changed, because segments would be left "
                                    "behind in {}. Keep that store, or first copy its contents to {}.{}",
                                    store_root_text(from), store_root_text(to),
@@ -92,7 +92,7 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
         if (previous)
             layout.tiered_storage = previous;
         else if (may_have_remote_segments(data_dir))
-            return base::Error(kafka::ErrorCode::invalid_config,
+            return base::Error(base::ErrorCategory::invalid_config,
                                fmt::format("The cluster has used tiered storage, but {} no longer names its "
                                            "store. Name it in the cluster file or with --remote-store.",
                                            (data_dir / node_list_name).string()));
@@ -109,7 +109,7 @@ Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_tok
     if (may_have_remote_segments(spec.data_dir)) {
         const auto owned = store ? StoreFence(spec, *store).check(stop) : store.error();
         if (is_fenced(owned))
-            return segments_remain(spec, {owned.error().code, "A newer copy has used the store."});
+            return segments_remain(spec, {owned.error(), "A newer copy has used the store."});
         const auto objects = owned ? list_segment_objects(spec, stop) : owned.error();
         if (!objects) return segments_remain(spec, objects.error());
         for (const auto& [key, size] : *objects)
@@ -128,7 +128,7 @@ Result<> delete_remote_segments_of(const fs::path& data_dir, const std::stop_tok
     const RemoteStoreSpec spec = stored_cluster_spec(data_dir, *config);
     if (check_remote_store_approved(data_dir, *config)) return delete_remote_segments(spec, stop);
     if (!may_have_remote_segments(data_dir)) return {};
-    return segments_remain(spec, {kafka::ErrorCode::policy_violation, "The store was not approved."});
+    return segments_remain(spec, {base::ErrorCategory::refused, "The store was not approved."});
 }
 
 } // namespace local

@@ -38,7 +38,7 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
         if (fs::equivalent(*owner, spec.data_dir, error)) return {};
         if (const auto other = spec_of_last_run(*owner); other && owner_file_of(*other) == file)
             return base::Error(
-                kafka::ErrorCode::policy_violation,
+                base::ErrorCategory::refused,
                 fmt::format("The remote segments in {} belong to {}, which has the same cluster ID. Each "
                             "cluster would delete the other's segments. Give {} a copy of the store, or "
                             "delete the other data folder if you no longer need its records.",

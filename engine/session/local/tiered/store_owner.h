@@ -7,7 +7,7 @@
 
 namespace local {
 
-/// Makes `spec.data_dir` the owner. Fails with POLICY_VIOLATION while the previous owner exists and still
+/// Makes `spec.data_dir` the owner. Fails with `refused` while the previous owner exists and still
 /// names this store. It does not access the store.
 base::Result<> claim_remote_store(const RemoteStoreSpec& spec);
 /// Removes the record. REQUIRES: claim_remote_store() has succeeded.

@@ -9,8 +9,8 @@
 
 namespace local {
 
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -104,14 +104,14 @@ void TieredStorageService::on_stopped() {
 
 Result<> TieredStorageService::check_can_enable(const api::RemoteStoreConfig& config) const {
     if (const auto problem = api::tiered_storage_problem(with_remote_store(cluster_.layout, config)))
-        return base::Error(ErrorCode::invalid_config, problem->message);
+        return base::Error(ErrorCategory::invalid_config, problem->message);
     if (!cluster_.fleet) return {};
     if (cluster_.row.state != api::ClusterState::running)
-        return base::Error(ErrorCode::operation_not_attempted,
+        return base::Error(ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
     // During a rolling restart, the brokers would write to two stores.
     if (store_ && !api::is_same_store(*cluster_.layout.tiered_storage, config))
-        return base::Error(ErrorCode::invalid_config,
+        return base::Error(ErrorCategory::invalid_config,
                            "The cluster already has a remote store in " +
                                api::remote_store_text(*cluster_.layout.tiered_storage) +
                                ". To change the store, stop the cluster first.");
@@ -133,8 +133,7 @@ void TieredStorageService::enable(api::RequestId request_id, const api::EnableTi
     };
     jobs_.run(check, [this, request_id, config, starts = starts_](Result<> possible) {
         if (starts != starts_)
-            possible = base::Error(ErrorCode::operation_not_attempted,
-                                   "The cluster was started meanwhile. Try again.");
+            possible = base::Error(ErrorCategory::aborted, "The cluster was started meanwhile. Try again.");
         if (possible) possible = check_can_enable(config);
         if (possible && cluster_.fleet) possible = claim_remote_store(spec_of(config));
         if (!possible) return cluster_.responder.respond(request_id, possible);
@@ -154,7 +153,7 @@ Result<> TieredStorageService::enable_while_stopped(const api::RemoteStoreConfig
             list->layout = with_remote_store(*list->layout, config);
             if (auto saved = save_node_list(cluster_.posix_disk, folder.path(), *list); !saved) return saved;
         } else if (cluster_.options.document.empty() || is_hand_written(cluster_.options.document)) {
-            return base::Error(ErrorCode::invalid_request,
+            return base::Error(ErrorCategory::invalid_argument,
                                "The change cannot be saved before the first start. Start the cluster, or add "
                                "tiered_storage to its cluster file.");
         }
@@ -182,11 +181,12 @@ void TieredStorageService::enable_while_running(api::RequestId request_id,
 
 Result<> TieredStorageService::set_fault(const api::SetRemoteStore& command) {
     if (!store_)
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no remote store. Enable tiered storage first.");
     const bool slow = command.state == api::RemoteStoreState::slow;
     if (slow && command.delay_ms < 1)
-        return base::Error(ErrorCode::invalid_request, "The delay of a slow store must be at least 1 ms.");
+        return base::Error(ErrorCategory::invalid_argument,
+                           "The delay of a slow store must be at least 1 ms.");
     const std::int32_t delay_ms = slow ? command.delay_ms : 0;
     store_->set_fault(
         {command.state == api::RemoteStoreState::unavailable, std::chrono::milliseconds(delay_ms)});

@@ -19,8 +19,8 @@ namespace local {
 
 namespace fs = std::filesystem;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -39,7 +39,7 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
                                                     bool needs_layout) {
     const auto tree = parse_tree(text);
     if (!tree)
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      (file.empty() ? "" : fmt::format("{}:{}: ", file, tree.error().line)) +
                          tree.error().message);
     DocumentErrors errors{file, std::nullopt};
@@ -47,7 +47,7 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     if (const auto field = root["version"])
         if (const auto version = field.integer(1, INT32_MAX); version > document_version)
             return Error(
-                ErrorCode::unsupported_version,
+                ErrorCategory::not_supported,
                 fmt::format("{}: this cluster file was written by a newer Riparium (version {}, this "
                             "program reads up to {}). Update Riparium to open it.",
                             field.location(), version, document_version));
@@ -73,7 +73,7 @@ Result<std::string> resolve_seed(const fs::path& document, const std::string& se
     if (!resolved) return resolved.error();
     const fs::path& file = *resolved;
     if (file.extension() != ".jsonl" && file.extension() != ".ndjson")
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      "a seed must be a JSON Lines file that ends in .jsonl or .ndjson.");
     if (const auto records = admin::read_seed_file(file.string()); !records) return records.error();
     return file.string();
@@ -93,7 +93,7 @@ Result<> write_document_text(const fs::path& path, const std::string& text, bool
 Result<std::string> read_document_text(const fs::path& path) {
     std::error_code error;
     if (fs::exists(path, error) && !fs::is_regular_file(path, error)) // Opening a FIFO would block.
-        return Error(ErrorCode::kafka_storage_error,
+        return Error(ErrorCategory::io,
                      fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
     storage::PosixDisk disk;
     const auto content = storage::read_file(disk, path, max_document_bytes);
@@ -103,7 +103,9 @@ Result<std::string> read_document_text(const fs::path& path) {
 
 Result<fs::path> resolve_named_file(const fs::path& document, const std::string& name,
                                     const std::string& what) {
-    const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
+    const auto invalid = [](std::string why) {
+        return Error(ErrorCategory::invalid_argument, std::move(why));
+    };
     std::error_code error;
     const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
     // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
@@ -133,9 +135,8 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
             if (!seeds.contains(topic.seed)) {
                 const auto file = resolve_seed(path, topic.seed);
                 if (!file)
-                    return Error(file.error().code,
-                                 api::located_message(resources, api::ResourceType::topic, topic.name, "seed",
-                                                      file.error().detail));
+                    return Error(file.error(), api::located_message(resources, api::ResourceType::topic,
+                                                                    topic.name, "seed", file.error().detail));
                 seeds[topic.seed] = *file;
             }
             topic.seed = seeds[topic.seed];
@@ -173,7 +174,7 @@ Result<> check_local_resources(const api::ClusterResources& resources, const api
     if (!resources.topics) return {};
     for (const api::TopicSpec& topic : *resources.topics) {
         const auto invalid = [&](const std::string& field, const std::string& why) {
-            return Error(ErrorCode::invalid_request,
+            return Error(ErrorCategory::invalid_argument,
                          api::located_message(resources, api::ResourceType::topic, topic.name, field, why));
         };
         if (std::cmp_greater(topic.replication_factor, layout.broker_count()))
@@ -235,7 +236,7 @@ Result<> save_document(const fs::path& path, const api::ClusterLayout& layout) {
     if (declared && declared->address_range == 0) declared->address_range = layout.address_range;
     if (declared && *declared == layout) return {};
     return Error(
-        ErrorCode::invalid_request,
+        ErrorCategory::invalid_argument,
         fmt::format("{} was not changed, because its resources or comments would be lost. Make the change "
                     "in that file with an editor.",
                     path.string()));

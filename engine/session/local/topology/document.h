@@ -47,7 +47,7 @@ std::string print_document(const api::ClusterLayout& layout);
 /// Whether a setting may be a password, in which case files that contain the layout must be private.
 bool has_secret(const api::ClusterLayout& layout);
 
-/// Reads no seed file. Also fails with KAFKA_STORAGE_ERROR if the file cannot be read.
+/// Reads no seed file. Also fails with `io` if the file cannot be read.
 base::Result<api::ClusterLayout> load_document(const std::filesystem::path& path);
 /// Whether the file holds something that save_document() would lose: anything but JSON with only a layout.
 bool is_hand_written(const std::filesystem::path& path);

@@ -18,8 +18,8 @@ namespace local {
 
 namespace fs = std::filesystem;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -186,7 +186,7 @@ std::string tiered_storage_readme(const NodeList& list, const std::vector<std::s
 Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
     const auto invalid = [&](std::string_view why) {
         return Error(
-            ErrorCode::invalid_config,
+            ErrorCategory::invalid_config,
             fmt::format("{} cannot be exported ({}). Correct the cluster's configuration and start it once.",
                         (data_dir / node_list_name).string(), why));
     };
@@ -202,7 +202,7 @@ Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs:
     for (const NodeList::Node& node : list.nodes)
         if (!disk.exists(data_dir / node.name / "meta.properties"))
             return Error(
-                ErrorCode::kafka_storage_error,
+                ErrorCategory::io,
                 fmt::format("{} is missing: the cluster never started completely, or the folder was removed.",
                             (data_dir / node.name).string()));
     return {};
@@ -211,17 +211,17 @@ Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs:
 Result<> check_kafka_can_start(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     if (const auto complete = check_node_folders(disk, list, data_dir); !complete) return complete.error();
     if (disk.exists(data_dir / keyring_file))
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
                                  "to decrypt it first, as `ripariumctl decrypt` does.",
                                  data_dir.string()));
     if (list.layout && list.layout->listeners.iam)
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      "Apache Kafka does not support IAM authentication. Disable that listener first, and "
                      "move its clients to SCRAM or mTLS.");
     for (const std::string& user : scram_users(disk, data_dir))
         if (is_node_principal(user))
-            return Error(ErrorCode::invalid_request,
+            return Error(ErrorCategory::invalid_argument,
                          fmt::format("Apache Kafka would treat the user {} as a node, which is a super user. "
                                      "Remove that user first.",
                                      user));
@@ -253,7 +253,7 @@ Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const f
     if (const auto valid = check_exported_values(*list, data_dir); !valid) return valid.error();
     const auto lock = DataDir(disk, data_dir).lock();
     if (!lock)
-        return Error(ErrorCode::invalid_request,
+        return Error(ErrorCategory::invalid_argument,
                      fmt::format("The cluster on {} is running or being changed. Stop it first. Cause: {}",
                                  data_dir.string(), lock.error().detail));
     if (const auto supported = check_kafka_can_start(disk, *list, data_dir); !supported)

@@ -7,8 +7,8 @@ namespace local {
 
 using api::MaintenanceStep;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 Maintenance::Maintenance(Fleet& fleet, NodeCommands& nodes, ClusterStateAggregator& aggregator,
                          router::Responder& responder, Waits& waits, const base::Clock& clock,
@@ -18,14 +18,15 @@ Maintenance::Maintenance(Fleet& fleet, NodeCommands& nodes, ClusterStateAggregat
 
 void Maintenance::begin(api::RequestId request_id, const api::StartMaintenance& command) {
     if (progress_)
-        return responder_.fail(request_id, ErrorCode::invalid_request, "Maintenance is already in progress.");
+        return responder_.fail(request_id, ErrorCategory::invalid_argument,
+                               "Maintenance is already in progress.");
     if (command.hold_ms < 0 || command.hold_ms > api::StartMaintenance::max_hold_ms)
-        return responder_.fail(request_id, ErrorCode::invalid_request,
+        return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                "A broker can be held down for at most one hour.");
     brokers_.clear();
     for (const NodeHost* node : fleet_.brokers()) {
         if (node->state() != NodeHost::State::up || node->busy() || node->frozen())
-            return responder_.fail(request_id, ErrorCode::invalid_request,
+            return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                    fmt::format("Broker {} is not running. Bring every broker back before "
                                                "maintenance.",
                                                node->ref().id));
@@ -50,7 +51,7 @@ void Maintenance::await_healthy() {
                  [this](bool) {
                      if (stop_requested_)
                          return end(MaintenanceStep::stopped,
-                                    Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
+                                    Error(ErrorCategory::aborted, "Maintenance was stopped."));
                      if (progress_->done > 0) emit_step(MaintenanceStep::back_in_sync);
                      restart_next();
                  });
@@ -63,7 +64,7 @@ void Maintenance::restart_next() {
     NodeHost* node = fleet_.node(ref);
     if (!node || node->state() != NodeHost::State::up)
         return end(MaintenanceStep::stopped,
-                   Error(ErrorCode::operation_not_attempted,
+                   Error(ErrorCategory::aborted,
                          fmt::format("Broker {} became unavailable during maintenance.", ref.id)));
     progress_->broker = ref.id;
     publish_(progress_);
@@ -93,12 +94,11 @@ void Maintenance::hold_down(api::NodeRef ref) {
 void Maintenance::start_broker(api::NodeRef ref) {
     NodeHost* node = fleet_.node(ref);
     if (cluster_stopping_ || !node)
-        return end(MaintenanceStep::stopped,
-                   Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
+        return end(MaintenanceStep::stopped, Error(ErrorCategory::aborted, "Maintenance was stopped."));
     nodes_.start(*node, [this](const Result<>& result) {
         if (!progress_) return;
         // A broker that runs but cannot register yet joins when a controller is active again.
-        if (!result && result.error().code != ErrorCode::request_timed_out)
+        if (!result && !result.error().is(ErrorCategory::timed_out))
             return end(MaintenanceStep::stopped, result);
         on_broker_restarted();
     });

@@ -117,13 +117,13 @@ void Membership::await_reassignment(api::RequestId request_id, const std::vector
     cluster_.waits.until(std::move(ended), never, [this, request_id, moves](bool over) {
         if (!over)
             return cluster_.responder.fail(
-                request_id, ErrorCode::operation_not_attempted,
+                request_id, base::ErrorCategory::aborted,
                 "The cluster was stopped. The reassignment continues at the next start.");
         for (const client::Reassignment& entry : moves) {
             const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
             if (entry.replicas.empty() || (row && row->replicas == entry.replicas)) continue;
             return cluster_.responder.fail(
-                request_id, ErrorCode::operation_not_attempted,
+                request_id, base::ErrorCategory::aborted,
                 fmt::format(
                     "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
                     entry.topic, entry.partition));
@@ -138,14 +138,14 @@ void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
         return remove_throttles_when_idle(client, throttled);
     };
     cluster_.admin.execute(free, [](const Result<>& result) {
-        if (!result && result.error().code != ErrorCode::operation_not_attempted)
+        if (!result && !result.error().is(base::ErrorCategory::aborted))
             base::log::warn("cluster", "a replication throttle could not be removed: {}",
                             result.error().detail);
     });
 }
 
 void Membership::reject_request(api::RequestId request_id, std::string message) {
-    cluster_.responder.fail(request_id, ErrorCode::invalid_request, std::move(message));
+    cluster_.responder.fail(request_id, base::ErrorCategory::invalid_argument, std::move(message));
 }
 
 // ---- adding brokers
@@ -181,7 +181,7 @@ Result<node::Config> Membership::new_broker_config(const std::string& az,
         there.host = fmt::format("127.{}.{}.{}", cluster_.range, number, host);
         if (settles_at(there)) return equipped();
     }
-    return Error(ErrorCode::network_exception, fmt::format("No address is free for a broker in AZ {}.", az));
+    return Error(base::ErrorCategory::network, fmt::format("No address is free for a broker in AZ {}.", az));
 }
 
 /// Returns an ID above all others. Skips IDs whose folder still exists, to avoid adopting its data.
@@ -339,7 +339,7 @@ void Membership::remove_broker_state(api::RequestId request_id, std::int32_t bro
     auto saved = remove_from_topology(broker);
     if (!saved)
         saved =
-            Error(saved.error().code,
+            Error(saved.error(),
                   fmt::format("Broker {} was removed, but will reappear without data at the next start: {}",
                               broker, saved.error().detail));
     cluster_.aggregator.event(api::BrokerRemoved{broker});

@@ -88,7 +88,7 @@ std::function<void(Result<>)> NodeHost::on_control_thread(std::function<void(con
 void NodeHost::open(Done done) {
     enqueue([this, done = std::move(done)] {
         if (runtime_) {
-            done(base::Error(kafka::ErrorCode::operation_not_attempted, config_.name + " is running."));
+            done(base::Error(base::ErrorCategory::aborted, config_.name + " is running."));
             return run_next();
         }
         running_config_.reset();
@@ -115,7 +115,7 @@ void NodeHost::open(Done done) {
 void NodeHost::start(Done done) {
     enqueue([this, done = std::move(done)] {
         if (state_ != State::opened) {
-            done(base::Error(kafka::ErrorCode::operation_not_attempted, config_.name + " was not opened."));
+            done(base::Error(base::ErrorCategory::aborted, config_.name + " was not opened."));
             return run_next();
         }
         auto complete = on_control_thread([this, done](const Result<>& result) {

@@ -12,8 +12,8 @@ namespace local {
 
 namespace json = boost::json;
 using base::Error;
+using base::ErrorCategory;
 using base::Result;
-using kafka::ErrorCode;
 
 namespace {
 
@@ -119,14 +119,14 @@ Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path
     const auto path = data_dir / node_list_name;
     if (!disk.exists(path))
         return Error(
-            ErrorCode::invalid_request,
+            ErrorCategory::invalid_argument,
             fmt::format("{} is not the data folder of a cluster that was ever started.", data_dir.string()));
     const auto content = storage::read_file(disk, path, max_node_list_bytes);
     if (!content) return content.error();
     try {
         return read(json::parse(base::as_text(*content)));
     } catch (const std::exception& error) {
-        return Error(ErrorCode::kafka_storage_error,
+        return Error(ErrorCategory::io,
                      fmt::format("{} cannot be read ({}). Start the cluster once to recreate it.",
                                  path.string(), error.what()));
     }
@@ -138,7 +138,7 @@ Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_
     if (list && list->document) return std::move(*list->document);
     const std::string reason =
         list ? data_dir.string() + " does not record the layout of its cluster." : list.error().detail;
-    return Error(ErrorCode::invalid_request, reason + " Also specify a cluster file or --preset.");
+    return Error(ErrorCategory::invalid_argument, reason + " Also specify a cluster file or --preset.");
 }
 
 } // namespace local

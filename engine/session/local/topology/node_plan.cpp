@@ -153,7 +153,7 @@ base::Result<std::string> public_host(api::ListenerReach reach) {
     const bool containers = reach == api::ListenerReach::containers;
     std::string host = containers ? net::container_bridge_address() : net::local_network_address();
     if (!host.empty()) return host;
-    return base::Error(kafka::ErrorCode::invalid_request,
+    return base::Error(base::ErrorCategory::invalid_argument,
                        containers
                            ? "This machine has no bridge for containers (docker0, podman0). Start Docker "
                              "first. Rootless containers have none: give them the host's network."

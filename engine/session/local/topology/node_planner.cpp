@@ -31,7 +31,8 @@ base::Result<> NodePlanner::load() {
     if (!folder.temporary())
         if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
     if (const auto problems = api::problems_of(stored->layout); !problems.empty())
-        return base::Error(kafka::ErrorCode::invalid_request, problems[0].path + ": " + problems[0].message);
+        return base::Error(base::ErrorCategory::invalid_argument,
+                           problems[0].path + ": " + problems[0].message);
     stored_ = std::move(*stored);
     cluster_.layout = stored_->layout;
     return {};
@@ -72,8 +73,7 @@ base::Result<> NodePlanner::plan() {
 
 bool NodePlanner::retry_with_other_addresses(const base::Error& error) {
     // Addresses that applications may already know are never changed without a request.
-    if (error.code != kafka::ErrorCode::network_exception || !cluster_.addresses.newly_chosen ||
-        retries_left_ == 0)
+    if (!error.is(base::ErrorCategory::network) || !cluster_.addresses.newly_chosen || retries_left_ == 0)
         return false;
     --retries_left_;
     new_addresses_ = true;

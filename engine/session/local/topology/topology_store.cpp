@@ -61,7 +61,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
         if (!owner.empty() && !same_file(document, owner) && disk_.exists(owner) &&
             same_file(default_data_dir(document), data_dir) && same_file(default_data_dir(owner), data_dir))
             return base::Error(
-                kafka::ErrorCode::invalid_request,
+                base::ErrorCategory::invalid_argument,
                 fmt::format(
                     "{0} holds the cluster of {1}, and {2} would use the same folder. Rename {2} "
                     "to start another cluster, or remove {1} if {2} replaces it. Nothing was changed.",
@@ -74,7 +74,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
             return {};
     }
     const auto refuse = [](std::string message) {
-        return base::Error(kafka::ErrorCode::invalid_request, std::move(message));
+        return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
     if (same_name)
         return refuse(

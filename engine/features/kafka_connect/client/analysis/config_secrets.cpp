@@ -44,7 +44,7 @@ base::Result<api::ConnectProperties> restore_secrets(api::ConnectProperties conf
     for (auto& [key, value] : config) {
         if (value != api::masked_secret) continue;
         if (!current.contains(key))
-            return base::Error(kafka::ErrorCode::invalid_config,
+            return base::Error(base::ErrorCategory::invalid_config,
                                key + " is masked, and the connector has no value to keep. Enter its value.");
         value = current.at(key);
     }

@@ -25,7 +25,8 @@ private:
 };
 
 bool has_masked_secret(const api::ConnectProperties& config);
-/// Replaces each api::masked_secret with the key's `current` value. Fails with INVALID_CONFIG if it has none.
+/// Replaces each api::masked_secret with the key's `current` value. Fails with `invalid_config` if it has
+/// none.
 base::Result<api::ConnectProperties> restore_secrets(api::ConnectProperties config,
                                                      const api::ConnectProperties& current);
 

@@ -34,8 +34,13 @@ public:
 };
 
 template <class T>
-bool failed_with(const base::Result<T>& result, kafka::ErrorCode code) {
-    return !result && result.error().code == code;
+bool failed_with(const base::Result<T>& result, base::ErrorCategory category) {
+    return !result && result.error().is(category);
+}
+
+template <class T>
+bool is_rebalancing(const base::Result<T>& result) {
+    return !result && result.error().code == kafka::ErrorCode::rebalance_in_progress;
 }
 
 } // namespace kafka_connect

@@ -49,7 +49,7 @@ TaskCounters parse_counters(const base::JsonObject& json) {
 } // namespace
 
 base::Error unexpected_response() {
-    return {kafka::ErrorCode::corrupt_message,
+    return {base::ErrorCategory::corruption,
             "Kafka Connect sent a response that is malformed or too large. Check its URL."};
 }
 
@@ -170,7 +170,7 @@ base::Result<api::ConnectorOffsetsResponse> parse_offsets(const base::Json& json
 
 base::Result<base::JsonObject> offsets_json(const std::vector<api::ConnectorOffset>& offsets) {
     const base::Error invalid(
-        kafka::ErrorCode::invalid_request,
+        base::ErrorCategory::invalid_argument,
         "Give at least one partition as a JSON object, and its offset as a JSON object or null.");
     if (offsets.empty()) return invalid;
     base::JsonArray list;

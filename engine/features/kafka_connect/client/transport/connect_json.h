@@ -23,7 +23,7 @@ void add_counters(const std::string& worker, const base::Json& json, std::vector
 base::Result<api::ConnectPluginsResponse> parse_plugins(const base::Json& json);
 base::Result<api::ConnectorValidationResponse> parse_validation(const base::Json& json);
 base::Result<api::ConnectorOffsetsResponse> parse_offsets(const base::Json& json);
-/// Fails with INVALID_REQUEST unless the offsets are JSON objects.
+/// Fails with `invalid_argument` unless the offsets are JSON objects.
 base::Result<base::JsonObject> offsets_json(const std::vector<api::ConnectorOffset>& offsets);
 base::JsonArray records_json(const std::vector<api::Record>& records);
 base::Result<api::ConnectorPreviewResponse> parse_preview(const base::Json& json);

@@ -11,7 +11,7 @@ namespace kafka_connect {
 namespace {
 
 base::Error msk_connect_cannot(std::string_view what, std::string_view next_step) {
-    return {kafka::ErrorCode::unsupported_version,
+    return {base::ErrorCategory::not_supported,
             fmt::format("MSK Connect's API cannot {}. {}", what, next_step)};
 }
 
@@ -62,17 +62,18 @@ base::Result<base::JsonObject> MskConnectClient::call(const aws_sdk::ServiceRequ
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
     if (!response)
-        return base::Error(response.error().code,
+        return base::Error(response.error(),
                            fmt::format("Cannot reach MSK Connect: {}.", response.error().detail));
     if (response->status / 100 == 2) {
         if (auto output = base::parse_object(response->body)) return std::move(*output);
         return unexpected_response();
     }
     base::Error error = aws_sdk::error_of_response(endpoint_, request.action, *response);
-    if (error.code == kafka::ErrorCode::sasl_authentication_failed) credentials_.invalidate();
-    if (response->status == 404) error.code = kafka::ErrorCode::resource_not_found;
-    if (response->status == 400 || response->status == 409) error.code = kafka::ErrorCode::invalid_request;
-    return base::Error(error.code, secrets.mask(error.detail));
+    if (error.is(base::ErrorCategory::unauthenticated)) credentials_.invalidate();
+    if (response->status == 404) error = {base::ErrorCategory::not_found, error.detail};
+    if (response->status == 400 || response->status == 409)
+        error = {base::ErrorCategory::invalid_argument, error.detail};
+    return base::Error(error, secrets.mask(error.detail));
 }
 
 base::Result<std::vector<MskConnectClient::Summary>> MskConnectClient::summaries(Stop stop) {
@@ -102,7 +103,7 @@ base::Result<MskConnectClient::Summary> MskConnectClient::find(const std::string
     const auto all = summaries(stop);
     if (!all) return all.error();
     if (const auto found = std::ranges::find(*all, name, &Summary::name); found != all->end()) return *found;
-    return base::Error(kafka::ErrorCode::resource_not_found,
+    return base::Error(base::ErrorCategory::not_found,
                        fmt::format("MSK Connect has no connector {} for this cluster.", name));
 }
 
@@ -134,7 +135,7 @@ base::Result<std::vector<ConnectorReport>> MskConnectClient::list(Stop stop) {
     std::vector<ConnectorReport> reports;
     for (const Summary& summary : current) {
         const auto report = described_.contains(summary) ? described_.at(summary) : describe(summary, stop);
-        if (failed_with(report, kafka::ErrorCode::resource_not_found)) continue;
+        if (failed_with(report, base::ErrorCategory::not_found)) continue;
         if (!report) return report.error();
         reports.push_back(described_[summary] = *report);
     }
@@ -143,7 +144,7 @@ base::Result<std::vector<ConnectorReport>> MskConnectClient::list(Stop stop) {
 
 base::Result<api::ConnectorSavedResponse> MskConnectClient::put(const api::PutConnector& command, Stop stop) {
     const auto summary = find(command.ref.name, stop);
-    if (!command.replace || failed_with(summary, kafka::ErrorCode::resource_not_found))
+    if (!command.replace || failed_with(summary, base::ErrorCategory::not_found))
         return msk_connect_cannot("create a connector without a plugin, a role, subnets and a capacity",
                                   "Use 'aws kafkaconnect create-connector' or Terraform.");
     const auto current = summary ? describe(*summary, stop) : summary.error();

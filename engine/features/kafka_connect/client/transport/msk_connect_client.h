@@ -1,6 +1,6 @@
 #pragma once
 // MskConnectClient shows and controls the connectors that MSK Connect runs for one Kafka cluster. That API
-// has no tasks, offsets, validation or plugin classes, so those calls fail with UNSUPPORTED_VERSION. Any
+// has no tasks, offsets, validation or plugin classes, so those calls fail with `not_supported`. Any
 // thread that may block. Source: the Amazon MSK Connect API Reference.
 
 #include "base/json/members.h"

@@ -10,7 +10,7 @@
 
 namespace kafka_connect {
 
-using kafka::ErrorCode;
+using base::ErrorCategory;
 
 namespace {
 
@@ -19,7 +19,7 @@ constexpr std::chrono::seconds state_change_timeout{15};
 /// A server that normalizes paths would take these for another resource (RFC 3986, section 5.2.4).
 base::Result<> check_connector_name(const std::string& name) {
     if (!name.empty() && name != "." && name != "..") return {};
-    return base::Error(ErrorCode::invalid_request, "A connector needs a name other than '.' and '..'.");
+    return base::Error(ErrorCategory::invalid_argument, "A connector needs a name other than '.' and '..'.");
 }
 
 base::Result<> outcome_of(const base::Result<RestResponse>& response) {
@@ -36,9 +36,8 @@ std::optional<std::string> plugin_key_prefix(const std::string& key, const std::
 }
 
 bool is_unreachable(const base::Result<RestResponse>& response) {
-    return failed_with(response, ErrorCode::network_exception) ||
-           failed_with(response, ErrorCode::request_timed_out) ||
-           failed_with(response, ErrorCode::operation_not_attempted);
+    return failed_with(response, ErrorCategory::network) || failed_with(response, ErrorCategory::timed_out) ||
+           failed_with(response, ErrorCategory::aborted);
 }
 
 } // namespace
@@ -144,7 +143,7 @@ base::Result<RestRequest> RestClient::config_request(const std::string& name, ap
                                                      Stop stop) {
     if (has_masked_secret(config)) {
         const auto current = call_connector(name, {"GET", "/config"}, stop);
-        if (!current && !failed_with(current, ErrorCode::resource_not_found)) return current.error();
+        if (!current && !failed_with(current, ErrorCategory::not_found)) return current.error();
         auto restored = restore_secrets(std::move(config), current ? parse_config(members_of(current->json))
                                                                    : api::ConnectProperties());
         if (!restored) return restored.error();
@@ -160,7 +159,8 @@ base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::V
                                                                     Stop stop) {
     const std::string class_name = setting(command.config, "connector.class");
     if (class_name.empty())
-        return base::Error(ErrorCode::invalid_config, "The configuration has no connector.class. Add it.");
+        return base::Error(ErrorCategory::invalid_config,
+                           "The configuration has no connector.class. Add it.");
     auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
     request->target = "/connector-plugins/" + iam::percent_encoded(class_name) + "/config/validate";
@@ -188,7 +188,7 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
     // Connect 4 would create such a connector, but its HTTP server refuses every later request for it.
     if (deployment() == Deployment::local &&
         (name.find_first_of("/%\\") != name.npos || base::trimmed(name) != name))
-        return base::Error(ErrorCode::invalid_request,
+        return base::Error(ErrorCategory::invalid_argument,
                            "A connector name cannot contain /, % or \\, or start or end with a space.");
     const auto request = config_request(name, command.config, stop);
     if (!request) return request.error();
@@ -208,7 +208,7 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
 base::Result<api::ConnectorPreviewResponse> RestClient::preview(const api::PreviewConnector& command,
                                                                 Stop stop) {
     if (deployment() == Deployment::external)
-        return base::Error(ErrorCode::unsupported_version,
+        return base::Error(ErrorCategory::not_supported,
                            "A preview needs Riparium's own workers. Clone the topic into a local cluster, "
                            "and preview it there.");
     const auto request = config_request(command.ref.name, command.config, stop);
@@ -231,8 +231,7 @@ void RestClient::await_status(const std::string& name, Stop stop,
     endpoint_.repeat(state_change_timeout, stop, [&] {
         const auto status =
             call_connector(name, {.method = "GET", .target = "/status", .is_poll = true}, stop);
-        return status ? is_reached(members_of(status->json))
-                      : !failed_with(status, ErrorCode::resource_not_found);
+        return status ? is_reached(members_of(status->json)) : !failed_with(status, ErrorCategory::not_found);
     });
 }
 
@@ -282,7 +281,7 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
                base::array_at(status, "tasks").empty();
     });
     // A task that was still starting has no status, but may have joined the consumer group.
-    base::Result<RestResponse> altered = base::Error(ErrorCode::operation_not_attempted, "Stopped.");
+    base::Result<RestResponse> altered = base::Error(ErrorCategory::aborted, "Stopped.");
     endpoint_.repeat(state_change_timeout, stop, [&] {
         altered = call_connector(name, {command.reset ? "DELETE" : "PATCH", "/offsets", *body}, stop);
         return altered || altered.error().detail.find("haven't stopped completely") == std::string::npos;
@@ -290,13 +289,13 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
     if (!altered && altered.error().detail.find("Failed to alter consumer group") != std::string::npos) {
         std::string detail = altered.error().detail;
         if (!detail.ends_with('.')) detail += '.';
-        altered = base::Error(altered.error().code, detail + " Check that each topic and partition exists.");
+        altered = base::Error(altered.error(), detail + " Check that each topic and partition exists.");
     }
     const std::string state = base::text_at(members_of(before->json), "connector.state");
     if (state == "STOPPED") return outcome_of(altered);
     const auto restored = call_connector(name, {"PUT", state == "PAUSED" ? "/pause" : "/resume"}, stop);
     if (!restored)
-        return base::Error(restored.error().code,
+        return base::Error(restored.error(),
                            fmt::format("{} The connector is still stopped, so resume it. {}",
                                        altered ? "The offsets were changed." : altered.error().detail,
                                        restored.error().detail));

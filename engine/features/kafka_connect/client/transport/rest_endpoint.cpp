@@ -48,32 +48,31 @@ void RestEndpoint::repeat(base::Duration timeout, Stop stop, const std::function
 }
 
 base::Result<RestResponse> RestEndpoint::call(const RestRequest& request, Stop stop) {
-    using enum kafka::ErrorCode;
-    base::Result<RestResponse> result = base::Error(operation_not_attempted, "The request was cancelled.");
+    using enum base::ErrorCategory;
+    base::Result<RestResponse> result = base::Error(aborted, "The request was cancelled.");
     repeat(request.is_poll ? base::Duration() : options_.max_wait, stop, [&] {
         result = call_any(request, stop);
-        return !failed_with(result, rebalance_in_progress) &&
-               !(failed_with(result, network_exception) && state().expects_workers);
+        return !is_rebalancing(result) && !(failed_with(result, network) && state().expects_workers);
     });
     return result;
 }
 
 base::Result<RestResponse> RestEndpoint::call_any(const RestRequest& request, Stop stop) {
-    using enum kafka::ErrorCode;
+    using enum base::ErrorCategory;
     const State now = state();
-    base::Error error(network_exception,
+    base::Error error(network,
                       "No Kafka Connect worker is running. " +
                           (now.problem.empty() ? "Check the workers' log and their AZs." : now.problem));
     for (std::size_t i = 0; i < now.running.size() && !stop.stop_requested(); ++i) {
         const std::size_t index = (now.preferred + i) % now.running.size();
         auto result = call_worker(now.running[index], request, stop);
-        if (failed_with(result, network_exception) || failed_with(result, rebalance_in_progress) ||
-            (failed_with(result, request_timed_out) && request.method == "GET")) {
-            if (error.code != rebalance_in_progress) error = result.error();
+        if (failed_with(result, network) || is_rebalancing(result) ||
+            (failed_with(result, timed_out) && request.method == "GET")) {
+            if (error.code != kafka::ErrorCode::rebalance_in_progress) error = result.error();
             continue;
         }
         const std::lock_guard lock(mutex_);
-        state_.preferred = index + failed_with(result, request_timed_out);
+        state_.preferred = index + failed_with(result, timed_out);
         return result;
     }
     return error;
@@ -90,7 +89,7 @@ base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const
     if (!request.body.empty()) sent.body = base::json_text(request.body);
     const auto response = options_.transport(sent, stop);
     if (!response)
-        return base::Error(response.error().code,
+        return base::Error(response.error(),
                            fmt::format("Cannot reach Kafka Connect: {}.", response.error().detail));
     if (response->status / 100 != 2) return error_of(*response, request.secrets);
     RestResponse parsed;
@@ -105,34 +104,34 @@ base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const
 }
 
 base::Error RestEndpoint::error_of(const http::ClientResponse& response, const ConfigSecrets& secrets) const {
-    using enum kafka::ErrorCode;
+    using enum base::ErrorCategory;
     const int status = response.status;
     const base::JsonObject body = base::parse_object(response.body).value_or(base::JsonObject());
     const std::string message = base::text_at(
         body, "message", fmt::format("Kafka Connect responded with the HTTP status {}.", status));
     const auto says = [&](std::string_view text) { return message.find(text) != message.npos; };
     if (status == 401)
-        return {sasl_authentication_failed,
+        return {unauthenticated,
                 "Kafka Connect requires valid credentials. Check the user name and the password."};
     // Until a worker has started, its web server responds with a 404 that has no error_code.
     if (status / 100 == 3 || status == 502 || status == 503 ||
         (status == 404 && !body.contains("error_code")))
-        return {network_exception,
+        return {network,
                 fmt::format("Kafka Connect is not ready, or its URL is wrong (HTTP status {}).", status)};
     if (status == 405 || (status == 404 && says("HTTP 404")))
-        return {unsupported_version,
+        return {not_supported,
                 "This Kafka Connect cluster lacks the operation. Stopping a connector and reading "
                 "its offsets need version 3.5, and changing them needs 3.6."};
     if ((status == 409 && !says("already exists")) ||
         (status == 500 && says("trying to forward REST request")))
-        return {rebalance_in_progress,
+        return {kafka::ErrorCode::rebalance_in_progress,
                 "The workers are rebalancing. Try again later. " + secrets.mask(message)};
-    kafka::ErrorCode code = status / 100 == 4 ? invalid_request : unknown_server_error;
-    if (status == 403) code = cluster_authorization_failed;
-    if (status == 404) code = resource_not_found;
+    base::ErrorCategory category = status / 100 == 4 ? invalid_argument : other;
+    if (status == 403) category = permission_denied;
+    if (status == 404) category = not_found;
     if (says("Failed to find any class") || (status == 400 && !secrets.masked_config().empty()))
-        code = invalid_config;
-    return {code, explain_refusal(message, secrets, options_.deployment)};
+        category = invalid_config;
+    return {category, explain_refusal(message, secrets, options_.deployment)};
 }
 
 } // namespace kafka_connect

@@ -154,7 +154,7 @@ base::Result<LogRecord> decode(const EncodedRecord& record) {
     try {
         return decode_or_throw(record);
     } catch (const RegistryError& error) {
-        return base::Error(kafka::ErrorCode::corrupt_message, error.message);
+        return base::Error(base::ErrorCategory::corruption, error.message);
     }
 }
 

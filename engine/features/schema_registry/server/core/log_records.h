@@ -59,7 +59,7 @@ struct EncodedRecord {
 };
 
 EncodedRecord encode(const LogRecord& record);
-/// A record of an unknown type becomes a NoopRecord. Fails with CORRUPT_MESSAGE and the reason.
+/// A record of an unknown type becomes a NoopRecord. Fails with `corruption` and the reason.
 base::Result<LogRecord> decode(const EncodedRecord& record);
 /// Returns the schema ID in a record that decode() rejects, or 0 if none is readable.
 std::int32_t salvage_id(const EncodedRecord& record);

@@ -16,7 +16,7 @@ bool is_visible(const Version& version, Deleted deleted) {
 base::Result<> State::apply(LogRecord record) {
     if (const auto* schema = std::get_if<SchemaRecord>(&record))
         if (const StoredSchema* known = find(schema->id); known && known->definition != schema->definition)
-            return base::Error(kafka::ErrorCode::corrupt_message,
+            return base::Error(base::ErrorCategory::corruption,
                                fmt::format("ID {} already belongs to another schema.", schema->id));
     std::visit([this](auto& alternative) { replay(std::move(alternative)); }, record);
     return {};

@@ -36,7 +36,7 @@ public:
     /// `max_id` is an ID up to which none may be assigned again.
     explicit State(std::int32_t max_id = 0) : max_id_(max_id) {}
 
-    /// Fails with CORRUPT_MESSAGE, and changes nothing, if the record gives an existing ID to another schema.
+    /// Fails with `corruption`, and changes nothing, if the record gives an existing ID to another schema.
     base::Result<> apply(LogRecord record);
 
     /// The highest ID that was ever assigned.
