@@ -203,7 +203,7 @@ int dump_document(const Invocation& call) {
     print_dump_warnings(dump->warnings, "Warning");
     print_dump_warnings(exported.notes, "Note");
     return print(local::print_cluster_document(
-        exported.document, call.wants_json() ? local::DocumentFormat::json : local::DocumentFormat::yaml));
+        exported.document, call.wants_json() ? serde::DocumentFormat::json : serde::DocumentFormat::yaml));
 }
 
 struct ComparedCluster : api::ClusterResources {

@@ -38,19 +38,19 @@ void read_connectors(const local::DocumentField& section, api::ClusterResources&
             item["name"].fail("this connector is declared twice. Remove one of them.");
 }
 
-void write_connectors(const api::ClusterResources& resources, local::DocumentNode& root) {
+void write_connectors(const api::ClusterResources& resources, serde::DocumentNode& root) {
     if (!resources.connectors) return;
-    local::DocumentNode& list = root.add("connectors", local::DocumentNode::Kind::list);
+    serde::DocumentNode& list = root.add("connectors", serde::DocumentNode::Kind::list);
     for (const api::ConnectorSpec& spec : *resources.connectors) {
-        local::DocumentNode& item = list.add({}, local::DocumentNode::Kind::map);
-        item.add("name", local::DocumentNode::Kind::string, spec.name);
-        local::DocumentNode& config = item.add("config", local::DocumentNode::Kind::map);
+        serde::DocumentNode& item = list.add({}, serde::DocumentNode::Kind::map);
+        item.add("name", serde::DocumentNode::Kind::string, spec.name);
+        serde::DocumentNode& config = item.add("config", serde::DocumentNode::Kind::map);
         for (const auto& [key, value] : spec.config)
-            config.add(key, local::DocumentNode::Kind::string, value);
+            config.add(key, serde::DocumentNode::Kind::string, value);
         if (spec.config_env.empty()) continue;
-        local::DocumentNode& variables = item.add("config_env", local::DocumentNode::Kind::map);
+        serde::DocumentNode& variables = item.add("config_env", serde::DocumentNode::Kind::map);
         for (const auto& [key, variable] : spec.config_env)
-            variables.add(key, local::DocumentNode::Kind::string, variable);
+            variables.add(key, serde::DocumentNode::Kind::string, variable);
     }
 }
 

@@ -6,31 +6,31 @@ namespace pipelines {
 namespace {
 
 base::Json read_json_field(const local::DocumentField& field) {
-    if (field.is(local::DocumentNode::Kind::boolean)) return field.boolean();
-    if (field.is(local::DocumentNode::Kind::number)) return field.integer(-1, INT64_MAX);
-    if (field.is(local::DocumentNode::Kind::list)) {
+    if (field.is(serde::DocumentNode::Kind::boolean)) return field.boolean();
+    if (field.is(serde::DocumentNode::Kind::number)) return field.integer(-1, INT64_MAX);
+    if (field.is(serde::DocumentNode::Kind::list)) {
         base::JsonArray items;
         for (const local::DocumentField& item : field.items()) items.push_back(read_json_field(item));
         return items;
     }
-    if (!field.is(local::DocumentNode::Kind::map)) return base::Json(field.text(true));
+    if (!field.is(serde::DocumentNode::Kind::map)) return base::Json(field.text(true));
     base::JsonObject object;
     for (const local::DocumentField& member : field.members()) object[member.key()] = read_json_field(member);
     return object;
 }
 
-void write_json_field(local::DocumentNode& parent, std::string key, const base::Json& value) {
+void write_json_field(serde::DocumentNode& parent, std::string key, const base::Json& value) {
     if (value.is_object()) {
-        local::DocumentNode& map = parent.add(std::move(key), local::DocumentNode::Kind::map);
+        serde::DocumentNode& map = parent.add(std::move(key), serde::DocumentNode::Kind::map);
         for (const auto& member : value.get_object()) write_json_field(map, member.key(), member.value());
     } else if (value.is_array()) {
-        local::DocumentNode& list = parent.add(std::move(key), local::DocumentNode::Kind::list);
+        serde::DocumentNode& list = parent.add(std::move(key), serde::DocumentNode::Kind::list);
         for (const base::Json& item : value.get_array()) write_json_field(list, {}, item);
     } else if (value.is_string()) {
-        parent.add(std::move(key), local::DocumentNode::Kind::string, std::string(value.get_string()));
+        parent.add(std::move(key), serde::DocumentNode::Kind::string, std::string(value.get_string()));
     } else if (!value.is_null()) {
         parent.add(std::move(key),
-                   value.is_bool() ? local::DocumentNode::Kind::boolean : local::DocumentNode::Kind::number,
+                   value.is_bool() ? serde::DocumentNode::Kind::boolean : serde::DocumentNode::Kind::number,
                    base::json_text(value));
     }
 }
@@ -40,7 +40,7 @@ void read_pipelines(const api::PipelineSection& section, const local::DocumentFi
                     api::ClusterResources& resources) {
     auto& specs = (resources.*section.list).emplace();
     for (const local::DocumentField& item : field.items()) {
-        if (!item.is(local::DocumentNode::Kind::map)) return item.expect_keys({});
+        if (!item.is(serde::DocumentNode::Kind::map)) return item.expect_keys({});
         if (item[section.name_member].text().starts_with("arn:"))
             item[section.name_member].fail("a name is expected here, not an ARN.");
         specs.push_back(api::pipeline_spec(section.type, read_json_field(item).as_object()));
@@ -50,9 +50,9 @@ void read_pipelines(const api::PipelineSection& section, const local::DocumentFi
 }
 
 void write_pipelines(const api::PipelineSection& section, const api::ClusterResources& resources,
-                     local::DocumentNode& root) {
+                     serde::DocumentNode& root) {
     if (!(resources.*section.list)) return;
-    local::DocumentNode& list = root.add(section.key, local::DocumentNode::Kind::list);
+    serde::DocumentNode& list = root.add(section.key, serde::DocumentNode::Kind::list);
     for (const api::PipelineSpec& spec : *(resources.*section.list))
         write_json_field(list, {}, api::pipeline_request(spec));
 }

@@ -61,12 +61,12 @@ void read_schemas(const local::DocumentField& section, api::ClusterResources& re
     }
 }
 
-void write_schemas(const api::ClusterResources& resources, local::DocumentNode& root) {
-    using enum local::DocumentNode::Kind;
+void write_schemas(const api::ClusterResources& resources, serde::DocumentNode& root) {
+    using enum serde::DocumentNode::Kind;
     if (!resources.schemas) return;
-    local::DocumentNode& section = root.add("schemas", list);
+    serde::DocumentNode& section = root.add("schemas", list);
     for (const api::SchemaSpec& spec : *resources.schemas) {
-        local::DocumentNode& item = section.add({}, map);
+        serde::DocumentNode& item = section.add({}, map);
         item.add("subject", string, spec.subject);
         if (spec.version > 0) item.add("version", number, std::to_string(spec.version));
         item.add("type", string, std::string(serde::name_of(spec.definition.type)));
@@ -74,9 +74,9 @@ void write_schemas(const api::ClusterResources& resources, local::DocumentNode& 
             item.add("compatibility", string, std::string(serde::name_of(*spec.compatibility)));
         item.add("schema", string, spec.definition.text);
         if (spec.definition.references.empty()) continue;
-        local::DocumentNode& references = item.add("references", list);
+        serde::DocumentNode& references = item.add("references", list);
         for (const serde::SchemaReference& it : spec.definition.references) {
-            local::DocumentNode& reference = references.add({}, map);
+            serde::DocumentNode& reference = references.add({}, map);
             reference.add("name", string, it.name);
             reference.add("subject", string, it.subject);
             if (it.version > 0) reference.add("version", number, std::to_string(it.version));
@@ -139,7 +139,7 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
         if (!schema_type_of_file(spec.file) || !std::filesystem::is_regular_file(*file, error))
             return schema_error(resources, i,
                                 "a schema file must be a regular file that ends in .avsc, .proto or .json.");
-        const auto content = storage::read_file(disk, *file, local::max_document_bytes);
+        const auto content = storage::read_file(disk, *file, serde::max_document_bytes);
         if (!content) return schema_error(resources, i, content.error().detail);
         spec.definition.text = base::as_text(*content);
         bytes += spec.definition.text.size();

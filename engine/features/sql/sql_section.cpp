@@ -14,7 +14,7 @@ void read_sql(const local::DocumentField& section, api::ClusterResources& resour
     for (const local::DocumentField& item : section.items()) {
         local::record_locations(resources, api::ResourceType::sql, std::to_string(scripts.size()), item, {});
         api::SqlScriptSpec& script = scripts.emplace_back();
-        if (item.is(local::DocumentNode::Kind::map)) {
+        if (item.is(serde::DocumentNode::Kind::map)) {
             item.expect_keys({"text"});
             script.text = item["text"].text();
         } else if (script.file = item.text(); !script.file.ends_with(".sql")) {
@@ -23,13 +23,13 @@ void read_sql(const local::DocumentField& section, api::ClusterResources& resour
     }
 }
 
-void write_sql(const api::ClusterResources& resources, local::DocumentNode& root) {
+void write_sql(const api::ClusterResources& resources, serde::DocumentNode& root) {
     if (!resources.sql) return;
-    local::DocumentNode& list = root.add("sql", local::DocumentNode::Kind::list);
+    serde::DocumentNode& list = root.add("sql", serde::DocumentNode::Kind::list);
     for (const api::SqlScriptSpec& script : *resources.sql)
         if (!script.text.empty())
-            list.add({}, local::DocumentNode::Kind::map)
-                .add("text", local::DocumentNode::Kind::string, script.text);
+            list.add({}, serde::DocumentNode::Kind::map)
+                .add("text", serde::DocumentNode::Kind::string, script.text);
 }
 
 base::Result<> load_sql_scripts(const std::filesystem::path& document, api::ClusterResources& resources) {

@@ -3,12 +3,14 @@
 // invalid values are returned as empty, so a section is read without checking each step. Not thread-safe.
 
 #include "base/result.h"
-#include "session/local/document/document_tree.h"
+#include "serde/document/document_tree.h"
 
 #include <map>
 #include <optional>
 
 namespace local {
+
+using serde::DocumentNode;
 
 /// Shared by all fields of one document.
 struct DocumentErrors {

@@ -37,7 +37,7 @@ void enable_needed_features(const DocumentField& root, const api::ClusterResourc
 /// `file` is empty for text that is not from a file.
 Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const std::string& file,
                                                     bool needs_layout) {
-    const auto tree = parse_tree(text);
+    const auto tree = serde::parse_tree(text);
     if (!tree)
         return Error(ErrorCategory::invalid_argument,
                      (file.empty() ? "" : fmt::format("{}:{}: ", file, tree.error().line)) +
@@ -96,7 +96,7 @@ Result<std::string> read_document_text(const fs::path& path) {
         return Error(ErrorCategory::io,
                      fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
     storage::PosixDisk disk;
-    const auto content = storage::read_file(disk, path, max_document_bytes);
+    const auto content = storage::read_file(disk, path, serde::max_document_bytes);
     if (!content) return content.error();
     return std::string(base::as_text(*content));
 }
@@ -147,13 +147,13 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     return document;
 }
 
-std::string print_cluster_document(const api::ClusterDocument& document, DocumentFormat format) {
+std::string print_cluster_document(const api::ClusterDocument& document, serde::DocumentFormat format) {
     DocumentNode root;
     root.kind = DocumentNode::Kind::map;
     root.add("version", DocumentNode::Kind::number, std::to_string(document_version));
     if (document.layout) write_layout_section(*document.layout, root);
     write_resource_sections(document.resources, root);
-    return print_tree(root, format);
+    return serde::print_tree(root, format);
 }
 
 Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument& document) {
@@ -166,7 +166,8 @@ Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument&
                 topic.seed = fs::proximate(topic.seed, file.parent_path(), error).string();
     const bool is_yaml = path.extension() == ".yaml" || path.extension() == ".yml";
     return write_document_text(
-        file, print_cluster_document(saved, is_yaml ? DocumentFormat::yaml : DocumentFormat::json),
+        file,
+        print_cluster_document(saved, is_yaml ? serde::DocumentFormat::yaml : serde::DocumentFormat::json),
         document.layout && has_secret(*document.layout));
 }
 
@@ -198,7 +199,7 @@ Result<api::ClusterLayout> parse_document(std::string_view text) {
 }
 
 std::string print_document(const api::ClusterLayout& layout) {
-    return print_cluster_document({layout, {}}, DocumentFormat::json);
+    return print_cluster_document({layout, {}}, serde::DocumentFormat::json);
 }
 
 Result<api::ClusterLayout> load_document(const fs::path& path) {
@@ -222,8 +223,8 @@ bool is_hand_written(const fs::path& path) {
     std::error_code error;
     if (!fs::is_regular_file(path, error) || fs::is_empty(path, error)) return false;
     const auto text = read_document_text(path);
-    if (!text || format_of_text(*text) != DocumentFormat::json) return true;
-    const auto tree = parse_tree(*text);
+    if (!text || serde::format_of_text(*text) != serde::DocumentFormat::json) return true;
+    const auto tree = serde::parse_tree(*text);
     return !tree || std::ranges::any_of(tree->children, [](const DocumentNode& member) {
         return member.key == "preset" ||
                (member.key != "version" && std::ranges::count(layout_keys(), member.key) == 0);

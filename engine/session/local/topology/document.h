@@ -6,7 +6,7 @@
 
 #include "api/commands/resource_commands.h"
 #include "base/result.h"
-#include "session/local/document/document_tree.h"
+#include "serde/document/document_tree.h"
 
 #include <filesystem>
 #include <string>
@@ -23,7 +23,7 @@ base::Result<api::ClusterDocument> load_cluster_document(const std::filesystem::
 /// Replaces the file atomically, with YAML if its extension is .yaml or .yml and otherwise with JSON.
 base::Result<> save_cluster_document(const std::filesystem::path& path, const api::ClusterDocument& document);
 /// The text never contains the users' passwords.
-std::string print_cluster_document(const api::ClusterDocument& document, DocumentFormat format);
+std::string print_cluster_document(const api::ClusterDocument& document, serde::DocumentFormat format);
 
 /// Fails if a local cluster with this layout would reject a topic's replication factor or configs.
 base::Result<> check_local_resources(const api::ClusterResources& resources,

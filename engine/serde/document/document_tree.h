@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace local {
+namespace serde {
 
 inline constexpr std::size_t max_document_bytes = 4U << 20U;
 
@@ -42,4 +42,4 @@ std::string print_tree(const DocumentNode& root, DocumentFormat format);
 /// Returns what YAML takes a scalar without quotes for.
 DocumentNode::Kind plain_scalar_kind(std::string_view text);
 
-} // namespace local
+} // namespace serde

@@ -1,12 +1,12 @@
 // print_tree() of document_tree.h. The layout is chosen so that a person can read and edit the text.
 
 #include "base/text.h"
-#include "session/local/document/document_tree.h"
+#include "serde/document/document_tree.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
 
-namespace local {
+namespace serde {
 namespace {
 
 bool is_container(const DocumentNode& node) {
@@ -88,4 +88,4 @@ std::string print_tree(const DocumentNode& root, DocumentFormat format) {
     return out + '\n';
 }
 
-} // namespace local
+} // namespace serde

@@ -1,4 +1,4 @@
-#include "session/local/document/document_tree.h"
+#include "serde/document/document_tree.h"
 
 #include "base/text.h"
 
@@ -13,7 +13,7 @@
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
 
-namespace local {
+namespace serde {
 namespace {
 
 using NodeKind = DocumentNode::Kind;
@@ -265,4 +265,4 @@ boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view tex
     return format_of_text(text) == DocumentFormat::json ? parse_json_tree(text) : parse_yaml_tree(text);
 }
 
-} // namespace local
+} // namespace serde
