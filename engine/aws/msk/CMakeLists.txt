@@ -1,2 +1,2 @@
-riparium_library(msk LINKS riparium_kafka_connect_api PRIVATE_LINKS PkgConfig::YAML)
+riparium_library(msk LINKS riparium_kafka_connect_api PRIVATE_LINKS riparium_serde PkgConfig::YAML)
 riparium_cold(riparium_msk -Og)

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <set>
+#include <span>
 #include <sstream>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
@@ -18,10 +19,12 @@ namespace {
 
 using NodeKind = DocumentNode::Kind;
 
-constexpr std::size_t max_tree_depth = 32;
-/// yaml-cpp may hold a token of a few hundred bytes for each of these characters.
-constexpr std::string_view tree_indicators = ",[{:?-";
-constexpr std::ptrdiff_t max_tree_indicators = 400'000;
+bool has_too_many_values(std::string_view text, const YamlOptions& options) {
+    const auto is_indicator = [](char c) {
+        return std::string_view(",[{:?-").find(c) != std::string_view::npos;
+    };
+    return std::ranges::count_if(text, is_indicator) > options.max_indicators;
+}
 
 std::string_view without_byte_order_mark(std::string_view text) {
     return text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text;
@@ -82,14 +85,17 @@ private:
     int line_ = 1;
 };
 
-/// Its functions throw YAML::Exception when the text exceeds a limit or cannot be a cluster document.
+/// Its functions throw YAML::Exception when the text exceeds a limit or uses unsupported syntax.
 class YamlTreeBuilder final : public YAML::EventHandler {
 public:
+    explicit YamlTreeBuilder(const YamlOptions& options) : options_(options) {}
+
     DocumentNode root;
 
     void OnDocumentStart(const YAML::Mark& mark) override {
-        if (std::exchange(started_, true))
-            throw YAML::Exception(mark, "only one document is allowed in a file");
+        // At a stray comma, yaml-cpp reports empty documents without end.
+        if (std::exchange(document_start_, mark.pos) == mark.pos)
+            throw YAML::Exception(mark, "a value is expected");
     }
     void OnDocumentEnd() override {}
     void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -99,7 +105,9 @@ public:
                   const std::string& value) override {
         DocumentNode node = node_at(mark, tag, tag == "?" ? plain_scalar_kind(value) : NodeKind::string);
         node.text = value;
-        finish(mark, std::move(node), anchor);
+        if (value == "<<" && tag == "?" && !open_.empty() && !open_.back().key)
+            open_.back().merge_index = open_.back().node.children.size();
+        finish(mark, with_tag(mark, std::move(node), tag), anchor);
     }
     void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
         const auto found = anchors_.find(anchor);
@@ -110,11 +118,11 @@ public:
     }
     void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                          YAML::EmitterStyle::value) override {
-        open(mark, node_at(mark, tag, NodeKind::list), anchor);
+        open(mark, node_at(mark, tag, NodeKind::list), tag, anchor);
     }
     void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                     YAML::EmitterStyle::value) override {
-        open(mark, node_at(mark, tag, NodeKind::map), anchor);
+        open(mark, node_at(mark, tag, NodeKind::map), tag, anchor);
     }
     void OnSequenceEnd() override { close(); }
     void OnMapEnd() override { close(); }
@@ -123,12 +131,14 @@ private:
     struct OpenNode {
         YAML::Mark mark;
         DocumentNode node;
+        std::string tag;
         YAML::anchor_t anchor;
-        std::optional<DocumentNode> key; ///< In a map, the key whose value comes next.
+        std::optional<DocumentNode> key;          ///< In a map, the key whose value comes next.
+        std::optional<std::size_t> merge_index{}; ///< The member whose key is << without quotes.
     };
 
     DocumentNode node_at(const YAML::Mark& mark, const std::string& tag, NodeKind kind) {
-        if (tag.size() > 1 && tag != "tag:yaml.org,2002:str")
+        if (!options_.key_of_tag && tag.size() > 1 && tag != "tag:yaml.org,2002:str")
             throw YAML::Exception(mark, "tags are not supported");
         charge(mark, 0);
         DocumentNode node;
@@ -136,37 +146,47 @@ private:
         node.line = mark.line + 1;
         return node;
     }
+    DocumentNode with_tag(const YAML::Mark& mark, DocumentNode node, const std::string& tag) {
+        if (tag.size() < 2 || tag[0] != '!') return node;
+        DocumentNode map = node_at(mark, tag, NodeKind::map);
+        node.key = options_.key_of_tag(tag.substr(1));
+        map.children.push_back(std::move(node));
+        return map;
+    }
     void charge(const YAML::Mark& mark, std::size_t text_bytes) {
-        constexpr std::size_t max_bytes = 64U << 20U;
         bytes_ += sizeof(DocumentNode) + text_bytes;
-        if (bytes_ > max_bytes) throw YAML::Exception(mark, "its values and aliases take more than 64 MiB");
+        if (bytes_ > options_.max_mebibytes << 20U)
+            throw YAML::Exception(
+                mark, fmt::format("its values and aliases take more than {} MiB", options_.max_mebibytes));
     }
     void charge_copy(const YAML::Mark& mark, const DocumentNode& node, std::size_t depth) {
-        if (depth > max_tree_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        if (depth > options_.max_depth) throw YAML::Exception(mark, "the nesting is too deep");
         charge(mark, node.key.size() + node.text.size());
         for (const DocumentNode& child : node.children) charge_copy(mark, child, depth + 1);
     }
-    void open(const YAML::Mark& mark, DocumentNode node, YAML::anchor_t anchor) {
-        if (open_.size() >= max_tree_depth) throw YAML::Exception(mark, "the nesting is too deep");
-        open_.push_back({mark, std::move(node), anchor, std::nullopt});
+    void open(const YAML::Mark& mark, DocumentNode node, const std::string& tag, YAML::anchor_t anchor) {
+        if (open_.size() >= options_.max_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        open_.push_back({mark, std::move(node), tag, anchor, std::nullopt});
     }
     void close() {
         OpenNode closed = std::move(open_.back());
         open_.pop_back();
-        if (closed.node.kind == NodeKind::map) merge(closed.mark, closed.node);
-        finish(closed.mark, std::move(closed.node), closed.anchor);
+        if (closed.node.kind == NodeKind::map && closed.merge_index)
+            merge(closed.mark, closed.node, *closed.merge_index);
+        finish(closed.mark, with_tag(closed.mark, std::move(closed.node), closed.tag), closed.anchor);
     }
-    /// Replaces the member "<<" with the members of its map that `map` lacks.
-    static void merge(const YAML::Mark& mark, DocumentNode& map) {
-        const auto found = std::ranges::find(map.children, "<<", &DocumentNode::key);
-        if (found == map.children.end()) return;
-        DocumentNode merged = std::move(*found);
-        map.children.erase(found);
-        if (merged.kind != NodeKind::map) throw YAML::Exception(mark, "the merge key << takes one map");
-        std::set<std::string> own;
-        for (const DocumentNode& child : map.children) own.insert(child.key);
-        for (DocumentNode& child : merged.children)
-            if (!own.contains(child.key)) map.children.push_back(std::move(child));
+    /// Replaces a member with the members of its maps that `map` lacks. An earlier map has priority.
+    static void merge(const YAML::Mark& mark, DocumentNode& map, std::size_t index) {
+        DocumentNode merged = std::move(map.children[index]);
+        map.children.erase(map.children.begin() + static_cast<std::ptrdiff_t>(index));
+        std::set<std::string> keys;
+        for (const DocumentNode& child : map.children) keys.insert(child.key);
+        for (DocumentNode& source :
+             merged.kind == NodeKind::list ? std::span(merged.children) : std::span(&merged, 1)) {
+            if (source.kind != NodeKind::map) throw YAML::Exception(mark, "the merge key << takes maps");
+            for (DocumentNode& child : source.children)
+                if (keys.insert(child.key).second) map.children.push_back(std::move(child));
+        }
     }
     void finish(const YAML::Mark& mark, DocumentNode node, YAML::anchor_t anchor) {
         if (anchor != YAML::NullAnchor) {
@@ -174,6 +194,9 @@ private:
             anchors_[anchor] = node;
         }
         if (open_.empty()) {
+            if (node.kind == NodeKind::null) return;
+            if (root.kind != NodeKind::null)
+                throw YAML::Exception(mark, "only one document is allowed in a file");
             root = std::move(node);
             return;
         }
@@ -191,10 +214,11 @@ private:
         parent.node.children.push_back(std::move(node));
     }
 
+    const YamlOptions options_;
     std::vector<OpenNode> open_;
     std::map<YAML::anchor_t, DocumentNode> anchors_;
     std::size_t bytes_ = 0;
-    bool started_ = false;
+    int document_start_ = -1;
 };
 
 int line_at(std::string_view text, std::size_t offset) {
@@ -210,15 +234,19 @@ boost::system::result<DocumentNode, SyntaxError> parse_json_tree(std::string_vie
     return JsonTreeBuilder(text).value();
 }
 
-boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text) {
+} // namespace
+
+boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
+                                                                 const YamlOptions& options) {
     // yaml-cpp copies the prefix of a %TAG directive into every node that uses it. It also reads UTF-16 and
     // UTF-32, which have zero bytes and could hide the directive.
     if (const auto at = std::min(text.find("%TAG"), text.find('\0')); at != std::string_view::npos)
         return SyntaxError{line_at(text, at), "the file must be UTF-8, without a %TAG directive."};
+    if (has_too_many_values(text, options)) return SyntaxError{1, "the file has too many values."};
     try {
         std::istringstream stream{std::string(text)};
         YAML::Parser parser(stream);
-        YamlTreeBuilder builder;
+        YamlTreeBuilder builder(options);
         while (parser.HandleNextDocument(builder)) {
         }
         return std::move(builder.root);
@@ -227,8 +255,6 @@ boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_vie
                            fmt::format("this is not valid YAML: {}.", error.msg)};
     }
 }
-
-} // namespace
 
 const DocumentNode* DocumentNode::find(std::string_view name) const {
     if (kind != Kind::map) return nullptr;
@@ -258,11 +284,10 @@ DocumentFormat format_of_text(std::string_view text) {
 
 boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view text) {
     if (text.size() > max_document_bytes) return SyntaxError{1, "the cluster file is larger than 4 MiB."};
-    const auto is_indicator = [](char c) { return tree_indicators.find(c) != std::string_view::npos; };
-    if (std::ranges::count_if(text, is_indicator) > max_tree_indicators)
+    if (has_too_many_values(text, {}))
         return SyntaxError{1, "the cluster file has too many values. Divide it into several files."};
     text = without_byte_order_mark(text);
-    return format_of_text(text) == DocumentFormat::json ? parse_json_tree(text) : parse_yaml_tree(text);
+    return format_of_text(text) == DocumentFormat::json ? parse_json_tree(text) : parse_yaml_tree(text, {});
 }
 
 } // namespace serde

@@ -1,5 +1,5 @@
 #pragma once
-// The syntax of a cluster document: JSON or YAML text as a tree that knows its line numbers. It is safe for
+// JSON or YAML text as a tree that knows its line numbers. It is safe for
 // text from strangers. Pure; any thread.
 
 #include <boost/system/result.hpp>
@@ -31,6 +31,17 @@ struct SyntaxError {
     int line = 1;
     std::string message;
 };
+
+struct YamlOptions {
+    std::size_t max_depth = 32;
+    std::size_t max_mebibytes = 64; ///< Of the tree, after its aliases are expanded.
+    /// Limits the characters that can begin a value. yaml-cpp may hold a few hundred bytes for each.
+    std::ptrdiff_t max_indicators = 400'000;
+    /// If set, `!Tag value` becomes a map whose only key is key_of_tag("Tag"). Otherwise tags are errors.
+    std::string (*key_of_tag)(const std::string& tag) = nullptr;
+};
+boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
+                                                                 const YamlOptions& options);
 
 /// Text that starts with "{" is JSON, and any other is YAML.
 DocumentFormat format_of_text(std::string_view text);

@@ -1,6 +1,7 @@
 // Templates under 1 MiB that could take excessive memory or time to import.
 
 #include "aws/msk/import.h"
+#include "aws/msk/yaml.h"
 #include "support/resource_usage.h"
 #include "support/test_program.h"
 
@@ -9,6 +10,11 @@ using test_support::repeated_text;
 class ImportLimitsTest : public QObject {
     Q_OBJECT
 private slots:
+    void only_an_unquoted_merge_key_merges() {
+        const auto json = [](const char* yaml) { return base::json_text(msk::parse_yaml(yaml).value()); };
+        QCOMPARE(json("a: 1\n<<: [{a: 2, b: 3}, {b: 4}]\n---\n"), "{\"a\":1,\"b\":3}");
+        QCOMPARE(json("a: 1\n'<<': {a: 2}"), "{\"a\":1,\"<<\":{\"a\":2}}");
+    }
     void a_template_costs_bounded_time_and_memory_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error"); // Empty if the import succeeds.
@@ -22,11 +28,13 @@ private slots:
                 repeated_text("*b,", 300) + "]",
             "aliases");
         row("aliases of a long key", "a: &a {? " + large + " : 1}\nb: [" + repeated_text("*a,", 50'000) + "]",
-            "key");
+            "aliases");
+        row("a long key", "{? " + large + " : 1}", "key");
         row("a long tag prefix", "%TAG !e! " + large + "\n---\n[" + repeated_text("!e!a b,", 50'000) + "]",
             "%TAG");
         row("too many nodes", '[' + repeated_text("a,", 500'000) + ']', "too many values");
         row("as many nodes as are allowed", '{' + repeated_text("a,", 99'000) + '}', "no cluster");
+        row("a stray comma", "[a],", "a value is expected");
         row("deep nesting", std::string(99'000, '['), "Line 1");
         row("too large", std::string(2 << 20, ' '), "larger than 1 MiB");
         row("members without separators", cluster + repeated_text("a={}", 200'000) + "\n}", "Line 2");
