@@ -5,7 +5,7 @@
 #include "app/crash_handler.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
-#include "app/keychain.h"
+#include "app/keyring.h"
 #include "app/migration.h"
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
@@ -109,7 +109,7 @@ int main(int argc, char** argv) {
 
     ui::SessionFactory sessions = app::engineSessions();
     sessions.migration = app::engineMigration();
-    sessions.keyring = app::keychain();
+    sessions.keyring = app::desktopKeyring();
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account, arguments.upstream);
     app::Shell shell(std::move(sessions));

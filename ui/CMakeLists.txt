@@ -26,10 +26,9 @@ qt_add_resources(riparium_ui "riparium_guide" PREFIX "/docs" BASE "${CMAKE_SOURC
                  FILES ${guide} "${CMAKE_SOURCE_DIR}/engine/FIDELITY.md")
 
 # Name, version and licence of each library, for the About dialog.
-find_package(Qt6Keychain REQUIRED)
 list(JOIN RIPARIUM_ENGINE_LIBRARIES "|" libraries)
 file(CONFIGURE OUTPUT generated/libraries.h CONTENT "#define RIPARIUM_LIBRARIES \"Qt|${Qt6_VERSION}|LGPL-3.0|Qt Charts|${Qt6_VERSION}|GPL-3.0|\
-QtKeychain|${Qt6Keychain_VERSION}|BSD-3-Clause|${libraries}\"\n")
+${libraries}\"\n")
 target_include_directories(riparium_ui PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")
 
 # English holds the plural forms. `lupdate -I . ui -ts translations/riparium_vi.ts` brings new strings into a language.

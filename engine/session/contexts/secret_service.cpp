@@ -20,6 +20,10 @@ constexpr auto keyring_prompt_timeout = std::chrono::seconds(120),
 struct ToolResult {
     bool succeeded = false;
     std::string output, complaint;
+
+    std::string cause() const {
+        return complaint.empty() ? "it is locked, or the entry was deleted" : complaint;
+    }
 };
 
 ToolResult run_secret_tool(std::vector<std::string> words, std::string_view input, base::Duration timeout) {
@@ -36,9 +40,7 @@ ToolResult run_secret_tool(std::vector<std::string> words, std::string_view inpu
 
 base::Error keyring_error(std::string_view action, const ToolResult& result, std::string_view fix) {
     return {base::ErrorCategory::io,
-            fmt::format(
-                "Cannot {} the keyring: {}. {}", action,
-                result.complaint.empty() ? "it is locked, or the entry was deleted" : result.complaint, fix)};
+            fmt::format("Cannot {} the keyring: {}. {}", action, result.cause(), fix)};
 }
 
 } // namespace
@@ -95,6 +97,27 @@ base::Result<> remove_from_keyring(const std::string& id) {
         run_secret_tool({"clear", "application", "riparium", "id", id}, "", keyring_prompt_timeout);
     if (result.succeeded) return {};
     return keyring_error("delete the secrets from", result, "Delete the entry in your keyring's manager.");
+}
+
+// The attributes are those of QtKeychain, with which earlier versions stored master keys.
+base::Result<std::string> load_master_key(const std::string& entry) {
+    const ToolResult result =
+        run_secret_tool({"lookup", "--", "server", "Riparium", "user", entry}, "", keyring_prompt_timeout);
+    if (result.succeeded) return result.output;
+    return base::Error(base::ErrorCategory::io,
+                       result.cause() + ". If KWallet has the key in its folder Riparium, copy it with "
+                                        "`secret-tool store --label=Riparium server Riparium user ENTRY`");
+}
+
+base::Result<std::string> store_master_key(const std::string& entry, const std::string& key) {
+    const ToolResult result =
+        run_secret_tool({"store", "--label=Riparium master key", "--", "server", "Riparium", "user", entry},
+                        key, keyring_prompt_timeout);
+    if (!result.succeeded) return base::Error(base::ErrorCategory::io, result.cause());
+    auto stored = load_master_key(entry);
+    if (stored && *stored != key)
+        return base::Error(base::ErrorCategory::corruption, "it returned another key");
+    return stored;
 }
 
 } // namespace contexts

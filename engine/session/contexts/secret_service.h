@@ -1,7 +1,6 @@
 #pragma once
 // Keeps secrets in the desktop keyring (the freedesktop.org Secret Service) through the program secret-tool
 // (decision 0067). Any thread that may block, because the keyring may prompt the user.
-// Private to engine/session/contexts.
 
 #include "base/result.h"
 
@@ -15,5 +14,10 @@ base::Result<std::int32_t> store_in_keyring(const std::string& id, const std::st
                                             std::string_view secret);
 base::Result<std::string> load_from_keyring(const std::string& id, std::int32_t items);
 base::Result<> remove_from_keyring(const std::string& id);
+
+/// The master key of an encrypted cluster, as text. An error's detail is only the cause, as a clause.
+base::Result<std::string> load_master_key(const std::string& entry);
+/// Returns the key once it has been read back, so that nothing is encrypted with a key that was not kept.
+base::Result<std::string> store_master_key(const std::string& entry, const std::string& key);
 
 } // namespace contexts

@@ -1,6 +1,7 @@
 #include "session/contexts/context_store.h"
 
 #include "engine/contexts/fixtures.h"
+#include "session/contexts/secret_service.h"
 #include "support/test_authority.h"
 
 using namespace contexts_test;
@@ -68,6 +69,14 @@ private slots:
         QVERIFY(all_text_in(temporary_->path().toStdString()).find("hunter2") == std::string::npos);
         QVERIFY(store.remove("prod"));
         QVERIFY(all_text_in(tool_).find("/item-") == std::string::npos);
+    }
+
+    void a_master_key_counts_as_stored_only_when_it_reads_back() {
+        QVERIFY(!contexts::load_master_key("entry"));
+        QVERIFY(contexts::store_master_key("entry", "hunter2"));
+        QCOMPARE(contexts::load_master_key("entry").value(), "hunter2");
+        QVERIFY(test_support::TestAuthority::read(tool_ / "arguments").find("hunter2") == std::string::npos);
+        QVERIFY(!contexts::store_master_key("entry", std::string(9000, 'k')));
     }
 
     void without_a_keyring_secrets_go_to_a_private_file() {
