@@ -3,7 +3,6 @@
 #include "base/json/members.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "kafka/iam/times.h"
 #include "services/aws_sdk/service_call.h"
 
 #include <algorithm>
@@ -12,16 +11,9 @@
 namespace pipelines {
 namespace {
 
-/// Reads an error in any of AWS's JSON and XML protocols.
 AwsError error_of_upstream(const http::ClientResponse& response) {
-    const base::JsonObject json = base::parse_object(response.body).value_or(base::JsonObject());
-    const std::string_view header = http::header_value(response.headers, "x-amzn-errortype");
-    std::string code(header.substr(0, header.find(':')));
-    if (code.empty()) code = base::text_at(json, "__type", aws_sdk::xml_text(response.body, "Code"));
-    code.erase(0, code.find('#') + 1);
+    auto [code, message] = aws_sdk::parse_service_error(response);
     if (code.empty()) code = fmt::format("HTTP {}", response.status);
-    const std::string message = base::text_at(
-        json, "message", base::text_at(json, "Message", aws_sdk::xml_text(response.body, "Message")));
     return {response.status, base::as_utf8(aws_sdk::message_excerpt(code)),
             base::as_utf8(aws_sdk::message_excerpt(message.empty() ? code : message)) + '.'};
 }
@@ -42,18 +34,15 @@ AwsResult<> without_response(const AwsResult<http::ClientResponse>& result) {
 void address_request(const UpstreamAddress& address, std::string_view service, const std::string& region,
                      const std::string& payload_hash, http::ClientRequest& request) {
     const std::size_t mark = std::min(request.url.find('?'), request.url.size());
-    iam::SignedRequest part;
-    part.method = request.method;
-    part.path = request.url.substr(0, mark);
-    part.query = iam::parse_query_string(request.url.substr(std::min(mark + 1, request.url.size())));
-    part.payload_hash = payload_hash;
-    part.time = iam::amz_time(base::SystemClock().wall_ms());
-    part.scope = {"test", part.time.substr(0, 8), region, std::string(service)};
-    part.headers.emplace_back("host", address.url.substr(address.url.rfind('/') + 1));
-    if (service == "s3") part.headers.emplace_back("x-amz-content-sha256", payload_hash);
-    part.headers.emplace_back("x-amz-date", part.time);
-    request.headers.insert(request.headers.end(), part.headers.begin(), part.headers.end());
-    request.headers.emplace_back("authorization", iam::authorization_header(part, "test"));
+    aws_sdk::ServiceRequest target;
+    target.path = request.url.substr(0, mark);
+    target.query = iam::parse_query_string(request.url.substr(std::min(mark + 1, request.url.size())));
+    // Forwarded headers are not in canonical form, so they stay outside the signature.
+    const http::Headers unsigned_headers = std::exchange(request.headers, {});
+    aws_sdk::sign_request(request, {std::string(service), region, address.url, {}, {}}, target,
+                          {.access_key_id = "test", .secret_access_key = "test"},
+                          base::SystemClock().wall_ms(), payload_hash);
+    request.headers.insert(request.headers.begin(), unsigned_headers.begin(), unsigned_headers.end());
     request.url.insert(0, address.url);
     request.unix_socket = address.unix_socket;
 }

@@ -43,17 +43,23 @@ std::string next_step_for(std::string_view error, const std::string& action) {
 
 } // namespace
 
-base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
-                              const http::ClientResponse& response) {
+ServiceError parse_service_error(const http::ClientResponse& response) {
     const std::string_view header = http::header_value(response.headers, "x-amzn-errortype");
     const base::JsonObject json = base::parse_object(response.body).value_or(base::JsonObject());
-    const std::string name = message_excerpt(
-        first_value({std::string(header.substr(0, header.find(':'))), xml_text(response.body, "Code"),
-                     base::text_at(json, "__type"), fmt::format("HTTP status {}", response.status)}));
-    std::string message = first_value(
-        {base::text_at(json, "message"), base::text_at(json, "Message"), xml_text(response.body, "Message")});
+    const std::string name = first_value({std::string(header.substr(0, header.find(':'))),
+                                          base::text_at(json, "__type"), xml_text(response.body, "Code")});
+    return {name.substr(name.find('#') + 1),
+            first_value({base::text_at(json, "message"), base::text_at(json, "Message"),
+                         xml_text(response.body, "Message")})};
+}
+
+base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
+                              const http::ClientResponse& response) {
+    const ServiceError error = parse_service_error(response);
+    const std::string name =
+        message_excerpt(first_value({error.name, fmt::format("HTTP status {}", response.status)}));
     // After a signature mismatch, AWS appends the canonical request, which contains the session token.
-    message = message_excerpt(message.substr(0, message.find('\n')));
+    const std::string message = message_excerpt(error.message.substr(0, error.message.find('\n')));
     const bool is_refusal = response.status == 401 || response.status == 403;
     return {is_refusal ? base::ErrorCategory::unauthenticated : base::ErrorCategory::network,
             fmt::format("{} at {} failed with {}{}{}.{}", action, http::host_and_port(endpoint.url), name,
@@ -105,7 +111,7 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
 }
 
 void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
-                  const Credentials& credentials, std::int64_t now_ms) {
+                  const Credentials& credentials, std::int64_t now_ms, const std::string& payload_hash) {
     const std::size_t scheme_end = endpoint.url.find("://");
     const std::string address = endpoint.url.substr(scheme_end == std::string::npos ? 0 : scheme_end + 3);
     const std::size_t slash = std::min(address.find('/'), address.size());
@@ -113,7 +119,7 @@ void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, con
     signed_part.method = out.method;
     signed_part.path = address.substr(slash) + request.path;
     signed_part.query = request.query;
-    signed_part.payload_hash = iam::sha256_hex(out.body);
+    signed_part.payload_hash = payload_hash.empty() ? iam::sha256_hex(out.body) : payload_hash;
     signed_part.time = iam::amz_time(now_ms);
     signed_part.scope = {credentials.access_key_id, signed_part.time.substr(0, 8), endpoint.region,
                          endpoint.service};

@@ -33,10 +33,17 @@ struct ServiceRequest {
 /// Without `credentials`, the request is not signed. Pure.
 http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
                                       const Credentials* credentials, std::int64_t now_ms);
-/// Signs an unsigned result of make_http_request() with its present headers and body. Pure.
+/// Signs an unsigned result of make_http_request() with its present headers and body. A streamed body needs
+/// `payload_hash`: its SHA-256, or a value such as UNSIGNED-PAYLOAD. Pure.
 void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
-                  const Credentials& credentials, std::int64_t now_ms);
+                  const Credentials& credentials, std::int64_t now_ms, const std::string& payload_hash = {});
 
+struct ServiceError {
+    std::string name; ///< Such as "NoSuchBucket". Empty if the response has none.
+    std::string message;
+};
+/// Reads an error response in any of AWS's JSON and XML protocols. The texts are not shortened. Pure.
+ServiceError parse_service_error(const http::ClientResponse& response);
 /// Describes an error response, with AWS's error name and the next step. Pure.
 base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
                               const http::ClientResponse& response);
