@@ -5,7 +5,7 @@ find_package(ZLIB REQUIRED)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
-pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka++ rdkafka)
+pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 pkg_check_modules(READLINE REQUIRED IMPORTED_TARGET GLOBAL readline)
@@ -24,7 +24,7 @@ find_library(CCTZ_LIBRARY cctz REQUIRED)
 find_package(Snappy REQUIRED)
 find_package(CURL 7.87 REQUIRED)
 set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSSL_VERSION}|Apache-2.0" "spdlog|${spdlog_VERSION}|MIT"
-    "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_rdkafka_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
+    "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
     "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT"
     "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl" "libarchive|${ARCHIVE_VERSION}|BSD-2-Clause"

@@ -1,9 +1,8 @@
 # Not a test: tests/bench/run builds and runs it.
-pkg_check_modules(RDKAFKA_C REQUIRED IMPORTED_TARGET rdkafka)
 add_executable(riparium_bench EXCLUDE_FROM_ALL bench.cpp cleaning.cpp cleaning.h clients.h coordination.cpp coordination.h
                hand_over.cpp hand_over.h load.cpp load.h process.cpp process.h)
 target_include_directories(riparium_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
-target_link_libraries(riparium_bench PRIVATE PkgConfig::RDKAFKA_C Threads::Threads)
+target_link_libraries(riparium_bench PRIVATE PkgConfig::RDKAFKA Threads::Threads)
 
 # The framing of net alone, compared with a naive server.
 add_executable(riparium_net_echo EXCLUDE_FROM_ALL net_echo.cpp)

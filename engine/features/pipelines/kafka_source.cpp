@@ -1,7 +1,7 @@
 #include "features/pipelines/kafka_source.h"
 
-#include "features/pipelines/kafka_handle.h"
 #include "features/pipelines/topic_lookup.h"
+#include "services/workload/kafka_handle.h"
 #include "services/workload/partition_queues.h"
 
 #include <algorithm>
@@ -11,6 +11,9 @@
 namespace pipelines {
 namespace {
 
+using workload::KafkaHandle;
+using workload::KafkaPtr;
+using workload::offsets_of;
 using SourceClock = std::chrono::steady_clock;
 
 /// The timeouts of the few blocking requests are short, because they delay a stop.
@@ -97,7 +100,8 @@ public:
                                           .on_rebalance = std::bind_front(&GroupSource::on_rebalance, this),
                                           .on_commit = std::bind_front(&GroupSource::on_commit, this)}),
           producer_(options_.connection,
-                    {.on_delivery = [this](rd_kafka_resp_err_t error) { delivery_ = error; }}) {}
+                    {.on_delivery = [this](const rd_kafka_message_t& message) { delivery_ = message.err; }}) {
+    }
 
     ~GroupSource() override {
         if (!consumer_.get()) return;
@@ -124,15 +128,8 @@ public:
                                                                {"topic.metadata.refresh.interval.ms", "2000"},
                                                                {"metadata.max.age.ms", "300000"}});
         if (!opened) return opened;
-        rd_kafka_poll_set_consumer(consumer_.get());
         records_.reset(rd_kafka_queue_new(consumer_.get()));
-        Offsets topics;
-        for (const std::string& topic : options_.topics)
-            topics[{topic, RD_KAFKA_PARTITION_UA}] = RD_KAFKA_OFFSET_INVALID;
-        if (const auto error = rd_kafka_subscribe(consumer_.get(), partition_list(topics).get()))
-            return base::Error(base::ErrorCategory::invalid_config,
-                               std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
-        return {};
+        return consumer_.subscribe(options_.topics);
     }
 
     PollResult poll(base::Duration timeout, std::size_t max_records) override {

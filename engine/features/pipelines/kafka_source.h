@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/result.h"
 #include "features/pipelines/start_offsets.h"
+#include "services/workload/connection.h"
 
 #include <functional>
 #include <map>
@@ -15,19 +16,9 @@
 
 namespace pipelines {
 
-struct SourceConnection {
-    std::string bootstrap_servers;
-    std::map<std::string, std::string> properties; ///< librdkafka's. They can contain secrets.
-    /// For IAM authentication: returns a new OAUTHBEARER token that is valid for 15 minutes. Any thread.
-    std::function<std::string()> iam_token;
-    std::string principal;            ///< For whom `iam_token` signs.
-    bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
-
-    bool operator==(const SourceConnection& other) const {
-        return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
-               principal == other.principal;
-    }
-};
+using SourceConnection = workload::Connection;
+using workload::Offsets;
+using workload::TopicPartition;
 
 struct SourceOptions {
     SourceConnection connection;
@@ -35,14 +26,6 @@ struct SourceOptions {
     std::vector<std::string> topics;
     StartOffsets start;
 };
-
-struct TopicPartition {
-    std::string topic;
-    std::int32_t partition = 0;
-    auto operator<=>(const TopicPartition&) const = default;
-};
-/// The next offset to read in each partition.
-using Offsets = std::map<TopicPartition, std::int64_t>;
 
 struct SourceRecord {
     TopicPartition partition;

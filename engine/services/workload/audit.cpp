@@ -19,12 +19,12 @@ std::optional<RecordNumber> parse_number(std::string_view text) {
     return number;
 }
 
-void Audit::acknowledged(const TopicAndPartition& place, const RecordNumber& number) {
+void Audit::acknowledged(const TopicPartition& place, const RecordNumber& number) {
     const std::lock_guard lock(mutex_);
     acknowledged_[place][number.run].insert(number.sequence);
 }
 
-Audit::ReadResult Audit::read(const std::string& group, const TopicAndPartition& place, std::int64_t offset,
+Audit::ReadResult Audit::read(const std::string& group, const TopicPartition& place, std::int64_t offset,
                               const std::optional<RecordNumber>& number) {
     const std::lock_guard lock(mutex_);
     Read& read = read_[group][place];
@@ -38,7 +38,7 @@ Audit::ReadResult Audit::read(const std::string& group, const TopicAndPartition&
     return new_offset ? ReadResult::duplicate : ReadResult::redelivered;
 }
 
-std::int64_t Audit::missing(const std::string& group, const TopicAndPartition& place) const {
+std::int64_t Audit::missing(const std::string& group, const TopicPartition& place) const {
     const std::lock_guard lock(mutex_);
     const auto readers = read_.find(group);
     const auto written = acknowledged_.find(place);

@@ -3,6 +3,7 @@
 // acknowledged ones, and consumers report what they read. Shared by all load generators of a cluster. Any
 // thread.
 
+#include "services/workload/connection.h"
 #include "services/workload/number_set.h"
 
 #include <compare>
@@ -24,15 +25,9 @@ inline constexpr const char* number_header = "riparium-number";
 std::string number_text(const RecordNumber& number);
 std::optional<RecordNumber> parse_number(std::string_view text);
 
-struct TopicAndPartition {
-    std::string topic;
-    std::int32_t partition = 0;
-    auto operator<=>(const TopicAndPartition&) const = default;
-};
-
 class Audit {
 public:
-    void acknowledged(const TopicAndPartition& place, const RecordNumber& number);
+    void acknowledged(const TopicPartition& place, const RecordNumber& number);
 
     enum class ReadResult {
         first,
@@ -40,11 +35,11 @@ public:
         duplicate,   ///< The record was written to the log twice.
     };
     /// `number` is nullopt if the record was not written by a load generator.
-    ReadResult read(const std::string& group, const TopicAndPartition& place, std::int64_t offset,
+    ReadResult read(const std::string& group, const TopicPartition& place, std::int64_t offset,
                     const std::optional<RecordNumber>& number);
 
     /// Counts the partition's acknowledged records that the group has passed without reading.
-    std::int64_t missing(const std::string& group, const TopicAndPartition& place) const;
+    std::int64_t missing(const std::string& group, const TopicPartition& place) const;
 
 private:
     using Runs = std::map<std::uint64_t, NumberSet>;
@@ -54,8 +49,8 @@ private:
     };
 
     mutable std::mutex mutex_;
-    std::map<TopicAndPartition, Runs> acknowledged_;
-    std::map<std::string, std::map<TopicAndPartition, Read>> read_; ///< by group
+    std::map<TopicPartition, Runs> acknowledged_;
+    std::map<std::string, std::map<TopicPartition, Read>> read_; ///< by group
 };
 
 } // namespace workload

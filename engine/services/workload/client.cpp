@@ -1,31 +1,32 @@
 #include "services/workload/client.h"
 
-#include "base/process/shutdown.h"
+#include <array>
 
 namespace workload {
 
-void ClientDeleter::operator()(RdKafka::Handle* client) const {
-    base::run_or_abandon(std::chrono::seconds(1), [client] { delete client; });
+std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kafka_type_t type,
+                                         Settings settings, KafkaHandle::Callbacks callbacks) {
+    Connection connection;
+    connection.bootstrap_servers = context.bootstrap;
+    connection.acts_as_owner = true;
+    connection.properties = {{"client.id", context.report.row.name},
+                             {"allow.auto.create.topics", type == RD_KAFKA_PRODUCER ? "true" : "false"}};
+    for (const auto& [name, value] : context.security) connection.properties[name] = value;
+    callbacks.on_error = [&report = context.report](rd_kafka_resp_err_t error, std::string_view reason) {
+        report.add_error(rd_kafka_err2str(error), std::string(reason));
+    };
+    auto client = std::make_unique<KafkaHandle>(std::move(connection), std::move(callbacks));
+    const auto opened = client->open(type, std::move(settings));
+    if (opened) return client;
+    context.report.add_error(opened.error().detail);
+    return nullptr;
 }
 
-std::unique_ptr<RdKafka::Conf> configure(const GeneratorContext& context, ErrorForwarder& events,
-                                         const Settings& settings) {
-    std::unique_ptr<RdKafka::Conf> conf(RdKafka::Conf::create(RdKafka::Conf::CONF_GLOBAL));
-    std::string refused;
-    // Match the Java client's 1 s maximum reconnect backoff. librdkafka's default is 10 s.
-    Settings all{{"bootstrap.servers", context.bootstrap},
-                 {"client.id", context.report.row.name},
-                 {"reconnect.backoff.max.ms", "1000"},
-                 {"log_level", "0"}};
-    all.insert(all.end(), context.security.begin(), context.security.end());
-    all.insert(all.end(), settings.begin(), settings.end());
-    for (const auto& [name, value] : all)
-        if (conf->set(name, value, refused) != RdKafka::Conf::CONF_OK) {
-            context.report.add_error(refused);
-            return nullptr;
-        }
-    conf->set("event_cb", &events, refused);
-    return conf;
+bool report_fatal_error(rd_kafka_t* client, Report& report) {
+    std::array<char, 512> reason;
+    const rd_kafka_resp_err_t error = rd_kafka_fatal_error(client, reason.data(), reason.size());
+    if (error) report.add_error(rd_kafka_err2str(error), reason.data());
+    return error != RD_KAFKA_RESP_ERR_NO_ERROR;
 }
 
 } // namespace workload

@@ -1,6 +1,7 @@
 #include "services/workload/consumer.h"
 
 #include <algorithm>
+#include <span>
 
 namespace workload {
 
@@ -24,35 +25,29 @@ Settings settings_of(const api::ConsumerPlan& plan) {
             {"queued.max.messages.kbytes", "16384"}};
 }
 
-std::optional<RecordNumber> record_number_of(RdKafka::Message& message) {
-    RdKafka::Headers* headers = message.headers();
-    if (!headers) return std::nullopt;
-    const RdKafka::Headers::Header header = headers->get_last(number_header);
-    if (header.err() != RdKafka::ERR_NO_ERROR || !header.value()) return std::nullopt;
-    return parse_number({static_cast<const char*>(header.value()), header.value_size()});
+std::optional<RecordNumber> record_number_of(const rd_kafka_message_t& message) {
+    rd_kafka_headers_t* headers = nullptr;
+    const void* value = nullptr;
+    std::size_t size = 0;
+    if (rd_kafka_message_headers(&message, &headers) ||
+        rd_kafka_header_get_last(headers, number_header, &value, &size) || !value)
+        return std::nullopt;
+    return parse_number({static_cast<const char*>(value), size});
 }
-
-struct PartitionList {
-    std::vector<RdKafka::TopicPartition*> all;
-    ~PartitionList() { RdKafka::TopicPartition::destroy(all); }
-};
 
 } // namespace
 
 Consumer::Consumer(const api::ConsumerPlan& plan, const GeneratorContext& context)
-    : plan_(plan), context_(context), control_(context.control), report_(context.report),
-      events_(context.report) {}
+    : plan_(plan), context_(context), control_(context.control), report_(context.report) {}
 
 void Consumer::run() {
     if (!open()) return report_.set_state(LoadGeneratorState::failed);
     while (control_.should_run()) {
         set_paused(control_.desired_state() == DesiredState::pause);
-        const std::unique_ptr<RdKafka::Message> message(client_->consume(50));
-        if (message) handle_message(*message);
+        if (const KafkaPtr<rd_kafka_message_t> message{rd_kafka_consumer_poll(client_->get(), 50)})
+            handle_message(*message);
         if (report_.is_due()) publish_progress();
-        std::string why;
-        if (client_->fatal_error(why) == RdKafka::ERR_NO_ERROR) continue;
-        report_.add_error(RdKafka::err2str(client_->fatal_error(why)), why);
+        if (!report_fatal_error(client_->get(), report_)) continue;
         queues_.clear();
         client_.reset();
         return report_.set_state(LoadGeneratorState::failed);
@@ -61,69 +56,60 @@ void Consumer::run() {
 }
 
 bool Consumer::open() {
-    const auto conf = configure(context_, events_, settings_of(plan_));
-    if (!conf) return false;
-    std::string refused;
-    conf->set("rebalance_cb", static_cast<RdKafka::RebalanceCb*>(this), refused);
-    client_.reset(RdKafka::KafkaConsumer::create(conf.get(), refused));
-    if (!client_) {
-        report_.add_error(refused);
-        return false;
-    }
-    const RdKafka::ErrorCode error = client_->subscribe(plan_.topics);
-    if (error != RdKafka::ERR_NO_ERROR) report_.add_error(RdKafka::err2str(error));
-    return error == RdKafka::ERR_NO_ERROR;
+    client_ = open_client(context_, RD_KAFKA_CONSUMER, settings_of(plan_),
+                          {.on_rebalance = std::bind_front(&Consumer::on_rebalance, this)});
+    if (!client_) return false;
+    const auto subscribed = client_->subscribe(plan_.topics);
+    if (!subscribed) report_.add_error(subscribed.error().detail);
+    return subscribed.has_value();
 }
 
 // ---- rebalancing
 
-void Consumer::rebalance_cb(RdKafka::KafkaConsumer* client, RdKafka::ErrorCode what, Partitions& partitions) {
-    const bool cooperative = client->rebalance_protocol() == "COOPERATIVE";
-    if (what == RdKafka::ERR__ASSIGN_PARTITIONS) {
-        on_assigned(partitions);
+void Consumer::on_rebalance(bool assigned, const Offsets& partitions) {
+    rd_kafka_t* const client = client_->get();
+    const char* const protocol = rd_kafka_rebalance_protocol(client);
+    const bool cooperative = protocol && protocol == std::string_view("COOPERATIVE");
+    const auto list = partition_list(partitions);
+    if (assigned) {
+        on_assigned(*list);
         if (cooperative)
-            delete client->incremental_assign(partitions);
+            rd_kafka_error_destroy(rd_kafka_incremental_assign(client, list.get()));
         else
-            client->assign(partitions);
-        if (paused_) client->pause(partitions);
+            rd_kafka_assign(client, list.get());
+        if (paused_) rd_kafka_pause_partitions(client, list.get());
         if (control_.desired_state() == DesiredState::run) report_.set_state(LoadGeneratorState::running);
     } else {
-        on_revoked(partitions);
-        if (paused_) client->resume(partitions); // Otherwise librdkafka keeps them paused when they return.
-        if (cooperative && what == RdKafka::ERR__REVOKE_PARTITIONS)
-            delete client->incremental_unassign(partitions);
+        for (const auto& entry : partitions) positions_.erase(entry.first);
+        // Otherwise librdkafka keeps them paused when they return.
+        if (paused_) rd_kafka_resume_partitions(client, list.get());
+        if (cooperative)
+            rd_kafka_error_destroy(rd_kafka_incremental_unassign(client, list.get()));
         else
-            client->unassign();
+            rd_kafka_assign(client, nullptr);
     }
 }
 
 /// Fetches the committed offsets, because the client does not expose the ones that it looks up.
-void Consumer::on_assigned(Partitions& partitions) {
+void Consumer::on_assigned(rd_kafka_topic_partition_list_t& partitions) {
     constexpr int timeout_ms = 1000;
-    const RdKafka::ErrorCode error = client_->committed(partitions, timeout_ms);
-    if (error != RdKafka::ERR_NO_ERROR) report_.add_error(RdKafka::err2str(error));
-    for (const RdKafka::TopicPartition* one : partitions)
-        positions_[{one->topic(), one->partition()}] = std::max<std::int64_t>(-1, one->offset());
-    rd_kafka_queue_t* const records = rd_kafka_queue_get_consumer(client_->c_ptr());
-    for (const RdKafka::TopicPartition* one : partitions)
-        queues_.forward(client_->c_ptr(), one->topic(), one->partition(), records);
-    rd_kafka_queue_destroy(records);
-}
-
-void Consumer::on_revoked(const Partitions& partitions) {
-    for (const RdKafka::TopicPartition* one : partitions) positions_.erase({one->topic(), one->partition()});
+    if (const auto error = rd_kafka_committed(client_->get(), &partitions, timeout_ms))
+        report_.add_error(rd_kafka_err2str(error));
+    const KafkaPtr<rd_kafka_queue_t> records(rd_kafka_queue_get_consumer(client_->get()));
+    for (auto& one : std::span(partitions.elems, partitions.elems + partitions.cnt)) {
+        one.err = RD_KAFKA_RESP_ERR_NO_ERROR; // The list becomes the assignment.
+        positions_[{one.topic, one.partition}] = std::max<std::int64_t>(-1, one.offset);
+        queues_.forward(client_->get(), one.topic, one.partition, records.get());
+    }
 }
 
 /// A paused consumer keeps polling, so it stays in its group.
 void Consumer::set_paused(bool paused) {
     if (paused == paused_) return;
-    PartitionList held;
-    for (const auto& [place, position] : positions_)
-        held.all.push_back(RdKafka::TopicPartition::create(place.topic, place.partition));
     if (paused)
-        client_->pause(held.all);
+        rd_kafka_pause_partitions(client_->get(), partition_list(positions_).get());
     else
-        client_->resume(held.all);
+        rd_kafka_resume_partitions(client_->get(), partition_list(positions_).get());
     paused_ = paused;
     if (paused || report_.row.state == LoadGeneratorState::paused)
         report_.set_state(paused ? LoadGeneratorState::paused : LoadGeneratorState::running);
@@ -131,24 +117,15 @@ void Consumer::set_paused(bool paused) {
 
 // ---- records
 
-void Consumer::handle_message(RdKafka::Message& message) {
-    switch (message.err()) {
-    case RdKafka::ERR_NO_ERROR:
-        return process_record(message);
-    case RdKafka::ERR__TIMED_OUT: // No record was available.
-        return;
-    default:
-        report_.add_error(RdKafka::err2str(message.err()), message.errstr());
-    }
-}
-
-void Consumer::process_record(RdKafka::Message& message) {
-    const TopicAndPartition place{message.topic_name(), message.partition()};
-    positions_[place] = message.offset() + 1;
-    const std::int64_t since_written = clock_.wall_ms() - message.timestamp().timestamp;
+void Consumer::handle_message(const rd_kafka_message_t& message) {
+    if (message.err)
+        return report_.add_error(rd_kafka_err2str(message.err), rd_kafka_message_errstr(&message));
+    const TopicPartition place{rd_kafka_topic_name(message.rkt), message.partition};
+    positions_[place] = message.offset + 1;
+    const std::int64_t since_written = clock_.wall_ms() - rd_kafka_message_timestamp(&message, nullptr);
     report_.record_latency(std::max<std::int64_t>(0, since_written) * 1000);
     ++report_.row.read;
-    const auto reading = context_.audit.read(plan_.group, place, message.offset(), record_number_of(message));
+    const auto reading = context_.audit.read(plan_.group, place, message.offset, record_number_of(message));
     if (reading == Audit::ReadResult::redelivered) ++report_.row.read_again;
     if (reading == Audit::ReadResult::duplicate) ++report_.row.written_twice;
     if (plan_.delay_ms > 0) control_.wait(std::chrono::milliseconds(plan_.delay_ms));
@@ -169,9 +146,11 @@ void Consumer::publish_progress() {
 void Consumer::finish() {
     if (!control_.killed()) {
         report_.set_state(LoadGeneratorState::stopping);
-        const std::unique_ptr<RdKafka::Queue> queue(RdKafka::Queue::create(client_.get()));
-        const std::unique_ptr<RdKafka::Error> error(client_->close(queue.get()));
-        while (!error && !client_->closed() && !control_.killed()) delete queue->consume(50);
+        const KafkaPtr<rd_kafka_queue_t> queue(rd_kafka_queue_new(client_->get()));
+        const KafkaPtr<rd_kafka_error_t> error(rd_kafka_consumer_close_queue(client_->get(), queue.get()));
+        while (!error && !rd_kafka_consumer_closed(client_->get()) && !control_.killed())
+            if (rd_kafka_message_t* message = rd_kafka_consume_queue(queue.get(), 50))
+                rd_kafka_message_destroy(message);
     }
     const bool killed = control_.killed();
     queues_.clear();

@@ -10,23 +10,18 @@
 
 namespace workload {
 
-class Consumer final : private RdKafka::RebalanceCb {
+class Consumer {
 public:
     Consumer(const api::ConsumerPlan& plan, const GeneratorContext& context);
     /// Runs until it is stopped or killed, or the client has a fatal error.
     void run();
 
 private:
-    using Partitions = std::vector<RdKafka::TopicPartition*>;
-
     bool open();
-    void rebalance_cb(RdKafka::KafkaConsumer* client, RdKafka::ErrorCode what,
-                      Partitions& partitions) override;
-    void on_assigned(Partitions& partitions);
-    void on_revoked(const Partitions& partitions);
+    void on_rebalance(bool assigned, const Offsets& partitions);
+    void on_assigned(rd_kafka_topic_partition_list_t& partitions);
     void set_paused(bool paused);
-    void handle_message(RdKafka::Message& message);
-    void process_record(RdKafka::Message& message);
+    void handle_message(const rd_kafka_message_t& message);
     void publish_progress();
     void finish();
 
@@ -35,10 +30,9 @@ private:
     RunControl& control_;
     Report& report_;
     base::SystemClock clock_;
-    ErrorForwarder events_;
-    std::unique_ptr<RdKafka::KafkaConsumer, ClientDeleter> client_;
+    std::unique_ptr<KafkaHandle> client_;
     PartitionQueues queues_;
-    std::map<TopicAndPartition, std::int64_t> positions_; ///< Per assigned partition; -1 if unknown.
+    Offsets positions_; ///< Per assigned partition; -1 if unknown.
     bool paused_ = false;
 };
 

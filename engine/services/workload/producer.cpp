@@ -3,6 +3,7 @@
 #include "base/hash.h"
 
 #include <algorithm>
+#include <span>
 
 namespace workload {
 
@@ -28,10 +29,10 @@ Settings settings_of(const api::ProducerPlan& plan, const std::string& name) {
     if (plan.delivery == api::Delivery::transactional) {
         constexpr std::int32_t transaction_ms = 60'000;
         timeout_ms = std::min(timeout_ms, transaction_ms);
-        settings.emplace_back("transactional.id", name);
-        settings.emplace_back("transaction.timeout.ms", std::to_string(transaction_ms));
+        settings.emplace("transactional.id", name);
+        settings.emplace("transaction.timeout.ms", std::to_string(transaction_ms));
     }
-    settings.emplace_back("message.timeout.ms", std::to_string(timeout_ms));
+    settings.emplace("message.timeout.ms", std::to_string(timeout_ms));
     return settings;
 }
 
@@ -41,7 +42,7 @@ Producer::Producer(const api::ProducerPlan& plan, const GeneratorContext& contex
                    const serde::Encoder* encoder)
     : plan_(plan), context_(context), encoder_(encoder), control_(context.control), report_(context.report),
       rng_(base::Rng::from_system()), orders_(base::Rng::from_system()),
-      rate_limiter_(plan.rate, clock_.now()), events_(context.report) {}
+      rate_limiter_(plan.rate, clock_.now()) {}
 
 void Producer::run() {
     while (control_.should_run()) {
@@ -56,12 +57,8 @@ void Producer::run() {
 }
 
 bool Producer::open() {
-    const auto conf = configure(context_, events_, settings_of(plan_, report_.row.name));
-    if (!conf) return false;
-    std::string refused;
-    conf->set("dr_cb", static_cast<RdKafka::DeliveryReportCb*>(this), refused);
-    client_.reset(RdKafka::Producer::create(conf.get(), refused));
-    if (!client_) report_.add_error(refused);
+    client_ = open_client(context_, RD_KAFKA_PRODUCER, settings_of(plan_, report_.row.name),
+                          {.on_delivery = std::bind_front(&Producer::on_delivery, this)});
     // Keep the numbering across clients, because a loss is only detected as a gap.
     if (run_id_ == 0) run_id_ = rng_.next();
     partitions_ = 0;
@@ -73,14 +70,15 @@ bool Producer::open() {
 bool Producer::prepare() {
     if (partitions_ == 0 || clock_.now() >= refresh_partitions_at_) find_partitions();
     if (partitions_ == 0) {
-        client_->poll(100);
+        rd_kafka_poll(client_->get(), 100);
         return false;
     }
     if (!may_write_) {
-        const Error error =
-            with_retries(DesiredState::stop, [this] { return client_->init_transactions(call_timeout_ms); });
+        const Error error = with_retries(DesiredState::stop, [this] {
+            return rd_kafka_init_transactions(client_->get(), call_timeout_ms);
+        });
         if (!control_.should_run()) return false;
-        if (error) restart_client(error.get());
+        if (error) restart_client(error);
         may_write_ = !error;
         if (error) return false;
     }
@@ -90,18 +88,16 @@ bool Producer::prepare() {
 
 void Producer::find_partitions() {
     refresh_partitions_at_ = clock_.now() + 1min;
-    std::string refused;
-    const std::unique_ptr<RdKafka::Topic> topic(
-        RdKafka::Topic::create(client_.get(), plan_.topic, nullptr, refused));
-    if (!topic) return report_.add_error(refused);
-    RdKafka::Metadata* raw_metadata = nullptr;
-    const RdKafka::ErrorCode error = client_->metadata(false, topic.get(), &raw_metadata, call_timeout_ms);
-    const std::unique_ptr<RdKafka::Metadata> metadata(raw_metadata);
-    if (error != RdKafka::ERR_NO_ERROR) return report_.add_error(RdKafka::err2str(error));
-    for (const RdKafka::TopicMetadata* one : *metadata->topics()) {
-        if (one->topic() != plan_.topic) continue;
-        if (one->err() != RdKafka::ERR_NO_ERROR) report_.add_error(RdKafka::err2str(one->err()));
-        if (!one->partitions()->empty()) partitions_ = static_cast<std::int32_t>(one->partitions()->size());
+    const KafkaPtr<rd_kafka_topic_t> topic(rd_kafka_topic_new(client_->get(), plan_.topic.c_str(), nullptr));
+    if (!topic) return report_.add_error(rd_kafka_err2str(rd_kafka_last_error()));
+    const rd_kafka_metadata_t* raw_metadata = nullptr;
+    if (const auto error = rd_kafka_metadata(client_->get(), 0, topic.get(), &raw_metadata, call_timeout_ms))
+        return report_.add_error(rd_kafka_err2str(error));
+    const KafkaPtr<const rd_kafka_metadata_t> metadata(raw_metadata);
+    for (const auto& one : std::span(metadata->topics, metadata->topics + metadata->topic_cnt)) {
+        if (one.topic != plan_.topic) continue;
+        if (one.err) report_.add_error(rd_kafka_err2str(one.err));
+        if (one.partition_cnt > 0) partitions_ = one.partition_cnt;
     }
     sequences_.resize(std::max(sequences_.size(), static_cast<std::size_t>(partitions_)));
 }
@@ -109,7 +105,7 @@ void Producer::find_partitions() {
 void Producer::wait_while_paused() {
     if (transaction_started_at_) end_transaction();
     report_.set_state(LoadGeneratorState::paused);
-    if (client_) client_->poll(50);
+    if (client_) rd_kafka_poll(client_->get(), 50);
     rate_limiter_ = RateLimiter(plan_.rate, clock_.now());
 }
 
@@ -119,11 +115,12 @@ void Producer::produce_step() {
     const auto left =
         std::chrono::ceil<std::chrono::milliseconds>(rate_limiter_.next() - clock_.now()).count();
     // Send in bursts: waking up for each record would cost more than sending it.
-    client_->poll(!has_room ? 20 : left <= 0 ? 0 : static_cast<int>(std::clamp<std::int64_t>(left, 5, 50)));
+    rd_kafka_poll(client_->get(), !has_room   ? 20
+                                  : left <= 0 ? 0
+                                              : static_cast<int>(std::clamp<std::int64_t>(left, 5, 50)));
     if (transaction_started_at_ && clock_.now() - *transaction_started_at_ >= transaction_duration)
         end_transaction();
-    std::string why;
-    if (client_ && client_->fatal_error(why) != RdKafka::ERR_NO_ERROR) restart_client(nullptr);
+    if (client_ && report_fatal_error(client_->get(), report_)) restart_client(nullptr);
 }
 
 /// Returns false if the client cannot accept more records for now.
@@ -156,40 +153,43 @@ bool Producer::send_one() {
     if (!value) return false;
     const std::int32_t partition = partition_of(key);
     std::int64_t& sequence = sequences_[static_cast<std::size_t>(partition)];
-    std::unique_ptr<RdKafka::Headers> headers(RdKafka::Headers::create());
-    headers->add(number_header, number_text({run_id_, sequence}));
-    const RdKafka::ErrorCode error = client_->produce(
-        plan_.topic, partition, RdKafka::Producer::RK_MSG_COPY, value->data(), value->size(),
-        key.empty() ? nullptr : key.data(), key.size(), 0, headers.get(), reinterpret_cast<void*>(sequence));
-    if (error == RdKafka::ERR__QUEUE_FULL) return false;
-    if (error == RdKafka::ERR__STATE || error == RdKafka::ERR__FATAL) {
+    const std::string number = number_text({run_id_, sequence});
+    const rd_kafka_resp_err_t error =
+        rd_kafka_producev(client_->get(), RD_KAFKA_V_TOPIC(plan_.topic.c_str()),
+                          RD_KAFKA_V_PARTITION(partition), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
+                          RD_KAFKA_V_KEY((key.empty() ? nullptr : key.data()), key.size()),
+                          RD_KAFKA_V_VALUE(value->data(), value->size()),
+                          RD_KAFKA_V_HEADER(number_header, number.data(), std::ssize(number)),
+                          RD_KAFKA_V_OPAQUE(reinterpret_cast<void*>(sequence)), RD_KAFKA_V_END);
+    if (error == RD_KAFKA_RESP_ERR__QUEUE_FULL) return false;
+    if (error == RD_KAFKA_RESP_ERR__STATE || error == RD_KAFKA_RESP_ERR__FATAL) {
         // The transaction has already failed. Ending it reports the cause.
         if (transaction_started_at_) transaction_started_at_ = clock_.now() - transaction_duration;
         return false;
     }
     rate_limiter_.sent(1);
     ++report_.row.sent;
-    if (error == RdKafka::ERR_NO_ERROR) {
-        (void)headers.release(); // The client owns them now.
+    if (error == RD_KAFKA_RESP_ERR_NO_ERROR) {
         ++sequence;
         return true;
     }
     ++report_.row.failed;
-    report_.add_error(RdKafka::err2str(error));
-    if (error == RdKafka::ERR__UNKNOWN_PARTITION || error == RdKafka::ERR__UNKNOWN_TOPIC) partitions_ = 0;
+    report_.add_error(rd_kafka_err2str(error));
+    if (error == RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION || error == RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC)
+        partitions_ = 0;
     return partitions_ > 0;
 }
 
-void Producer::dr_cb(RdKafka::Message& message) {
-    if (message.err() != RdKafka::ERR_NO_ERROR) {
+void Producer::on_delivery(const rd_kafka_message_t& message) {
+    if (message.err) {
         ++report_.row.failed;
-        return report_.add_error(RdKafka::err2str(message.err()));
+        return report_.add_error(rd_kafka_err2str(message.err));
     }
     // Without an offset, the write is unconfirmed: either acks=0, or librdkafka before 2.3 assumed success
     // after a lost connection (librdkafka#4438).
-    const auto sequence = reinterpret_cast<std::intptr_t>(message.msg_opaque());
-    const UncommittedRecord one{message.partition(), message.offset() < 0 ? no_offset : sequence,
-                                message.latency()};
+    const auto sequence = reinterpret_cast<std::intptr_t>(message._private);
+    const UncommittedRecord one{message.partition, message.offset < 0 ? no_offset : sequence,
+                                rd_kafka_message_latency(&message)};
     if (transaction_started_at_)
         uncommitted_.push_back(one);
     else
@@ -203,14 +203,12 @@ void Producer::record_delivery(std::int32_t partition, std::int64_t sequence, st
 }
 
 /// Recreates the client, as a supervisor would, because it is unusable after a fatal error.
-void Producer::restart_client(const RdKafka::Error* error) {
-    std::string why;
+void Producer::restart_client(const Error& error) {
     if (error)
-        report_.add_error(RdKafka::err2str(error->code()), error->str());
-    else
-        report_.add_error(RdKafka::err2str(client_->fatal_error(why)), why);
-    client_->purge(RdKafka::Producer::PURGE_QUEUE | RdKafka::Producer::PURGE_INFLIGHT);
-    client_->flush(call_timeout_ms); // Delivers a failure report for each purged record.
+        report_.add_error(rd_kafka_err2str(rd_kafka_error_code(error.get())),
+                          rd_kafka_error_string(error.get()));
+    rd_kafka_purge(client_->get(), RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
+    rd_kafka_flush(client_->get(), call_timeout_ms); // Delivers a failure report for each purged record.
     client_.reset();
     report_.row.failed += static_cast<std::int64_t>(uncommitted_.size());
     uncommitted_.clear();
@@ -221,8 +219,8 @@ void Producer::restart_client(const RdKafka::Error* error) {
 void Producer::finish() {
     if (!control_.killed()) report_.set_state(LoadGeneratorState::stopping);
     if (transaction_started_at_ && !control_.killed()) end_transaction();
-    while (client_ && client_->outq_len() > 0 && !control_.killed()) {
-        client_->flush(100);
+    while (client_ && rd_kafka_outq_len(client_->get()) > 0 && !control_.killed()) {
+        rd_kafka_flush(client_->get(), 100);
         if (report_.is_due()) report_.publish();
     }
     const bool killed = control_.killed();
@@ -237,28 +235,30 @@ template <class Call>
 Producer::Error Producer::with_retries(DesiredState give_up_at, Call call) {
     for (;;) {
         Error error(call());
-        if (!error || !error->is_retriable() || control_.desired_state() >= give_up_at) return error;
+        if (!error || !rd_kafka_error_is_retriable(error.get()) || control_.desired_state() >= give_up_at)
+            return error;
         if (report_.is_due()) report_.publish();
         control_.wait(20ms);
     }
 }
 
 bool Producer::begin_transaction() {
-    const Error error(client_->begin_transaction());
+    const Error error(rd_kafka_begin_transaction(client_->get()));
     if (error)
-        restart_client(error.get());
+        restart_client(error);
     else
         transaction_started_at_ = clock_.now();
     return !error;
 }
 
 void Producer::end_transaction() {
-    const Error error =
-        with_retries(DesiredState::kill, [this] { return client_->commit_transaction(call_timeout_ms); });
+    const Error error = with_retries(
+        DesiredState::kill, [this] { return rd_kafka_commit_transaction(client_->get(), call_timeout_ms); });
     if (control_.killed()) return;
-    if (error && !error->txn_requires_abort()) return restart_client(error.get());
+    if (error && !rd_kafka_error_txn_requires_abort(error.get())) return restart_client(error);
     if (error) {
-        report_.add_error(RdKafka::err2str(error->code()), error->str());
+        report_.add_error(rd_kafka_err2str(rd_kafka_error_code(error.get())),
+                          rd_kafka_error_string(error.get()));
         return abort_transaction();
     }
     for (const UncommittedRecord& one : uncommitted_)
@@ -268,10 +268,10 @@ void Producer::end_transaction() {
 }
 
 void Producer::abort_transaction() {
-    const Error error =
-        with_retries(DesiredState::kill, [this] { return client_->abort_transaction(call_timeout_ms); });
+    const Error error = with_retries(
+        DesiredState::kill, [this] { return rd_kafka_abort_transaction(client_->get(), call_timeout_ms); });
     if (control_.killed()) return;
-    if (error) return restart_client(error.get());
+    if (error) return restart_client(error);
     report_.row.failed += static_cast<std::int64_t>(uncommitted_.size());
     uncommitted_.clear();
     transaction_started_at_.reset();

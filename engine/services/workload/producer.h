@@ -11,7 +11,7 @@
 
 namespace workload {
 
-class Producer final : private RdKafka::DeliveryReportCb {
+class Producer {
 public:
     /// With an `encoder`, the values are samples of its schema instead of orders.
     Producer(const api::ProducerPlan& plan, const GeneratorContext& context, const serde::Encoder* encoder);
@@ -19,7 +19,7 @@ public:
     void run();
 
 private:
-    using Error = std::unique_ptr<RdKafka::Error>;
+    using Error = KafkaPtr<rd_kafka_error_t>;
 
     bool open();
     bool prepare();
@@ -30,9 +30,9 @@ private:
     bool send_one();
     std::optional<std::string> next_value(const std::string& customer);
     std::int32_t partition_of(const std::string& key);
-    void dr_cb(RdKafka::Message& message) override;
+    void on_delivery(const rd_kafka_message_t& message);
     void record_delivery(std::int32_t partition, std::int64_t sequence, std::int64_t latency_us);
-    void restart_client(const RdKafka::Error* error);
+    void restart_client(const Error& error);
     void finish();
 
     bool is_transactional() const { return plan_.delivery == api::Delivery::transactional; }
@@ -51,8 +51,7 @@ private:
     base::Rng rng_;
     SampleOrders orders_;
     RateLimiter rate_limiter_;
-    ErrorForwarder events_;
-    std::unique_ptr<RdKafka::Producer, ClientDeleter> client_;
+    std::unique_ptr<KafkaHandle> client_;
     bool may_write_ = false;              ///< Transactions are initialised or not used.
     std::uint64_t run_id_ = 0;            ///< RecordNumber::run of its records.
     std::int32_t partitions_ = 0;         ///< 0 if unknown.

@@ -14,7 +14,7 @@ class AuditTest : public QObject {
     Q_OBJECT
 
     using ReadResult = Audit::ReadResult;
-    static inline const workload::TopicAndPartition orders{"orders", 3};
+    static inline const workload::TopicPartition orders{"orders", 3};
 
     /// Acknowledges `count` records of one producer run.
     static void write(Audit& audit, std::uint64_t run, std::int64_t count) {

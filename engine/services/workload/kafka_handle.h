@@ -1,18 +1,22 @@
-// A librdkafka client for a SourceConnection, and owning wrappers of librdkafka's types. Any one thread.
-// Private to engine/features/pipelines.
+// A librdkafka client for a Connection, and owning wrappers of librdkafka's types. Any one thread.
 #pragma once
 
-#include "features/pipelines/kafka_source.h"
+#include "base/result.h"
+#include "services/workload/connection.h"
 
 #include <librdkafka/rdkafka.h>
+#include <memory>
+#include <vector>
 
-namespace pipelines {
+namespace workload {
 
 struct KafkaDeleter {
     void operator()(rd_kafka_t* client) const {
         rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
     }
     void operator()(rd_kafka_conf_t* conf) const { rd_kafka_conf_destroy(conf); }
+    void operator()(rd_kafka_error_t* error) const { rd_kafka_error_destroy(error); }
+    void operator()(const rd_kafka_metadata_t* metadata) const { rd_kafka_metadata_destroy(metadata); }
     void operator()(rd_kafka_queue_t* queue) const { rd_kafka_queue_destroy(queue); }
     void operator()(rd_kafka_topic_t* topic) const { rd_kafka_topic_destroy(topic); }
     void operator()(rd_kafka_message_t* message) const { rd_kafka_message_destroy(message); }
@@ -29,16 +33,16 @@ Offsets offsets_of(const rd_kafka_topic_partition_list_t& list);
 
 class KafkaHandle {
 public:
-    /// The callbacks run inside rd_kafka_poll() or rd_kafka_consumer_poll(). A consumer needs all but the
-    /// last.
+    /// The callbacks run inside rd_kafka_poll() or rd_kafka_consumer_poll(). A consumer needs
+    /// `on_rebalance`.
     struct Callbacks {
         std::function<void(rd_kafka_resp_err_t, std::string_view reason)> on_error;
         std::function<void(bool assigned, const Offsets& partitions)> on_rebalance;
         std::function<void(rd_kafka_resp_err_t, const Offsets& committed)> on_commit;
-        std::function<void(rd_kafka_resp_err_t)> on_delivery;
+        std::function<void(const rd_kafka_message_t&)> on_delivery;
     };
 
-    KafkaHandle(SourceConnection connection, Callbacks callbacks);
+    KafkaHandle(Connection connection, Callbacks callbacks);
     /// Waits at most a second. If a broker does not respond, librdkafka needs minutes to end a client, so
     /// the rest happens on a detached thread. No callback runs any more.
     ~KafkaHandle();
@@ -49,16 +53,18 @@ public:
     base::Result<> open(rd_kafka_type_t type, std::map<std::string, std::string> properties);
     /// Null until open() has succeeded.
     rd_kafka_t* get() const { return state_->client.get(); }
+    /// REQUIRES: it is open, and a consumer.
+    base::Result<> subscribe(const std::vector<std::string>& topics);
 
 private:
     void install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type);
 
     struct State {
-        SourceConnection connection;
+        Connection connection;
         Callbacks callbacks;
         KafkaPtr<rd_kafka_t> client; // Declared last, because its threads use the other members.
     };
     std::unique_ptr<State> state_;
 };
 
-} // namespace pipelines
+} // namespace workload

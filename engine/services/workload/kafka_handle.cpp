@@ -1,5 +1,6 @@
-#include "features/pipelines/kafka_handle.h"
+#include "services/workload/kafka_handle.h"
 
+#include "base/clock.h"
 #include "base/process/shutdown.h"
 #include "io/net/peer_user.h"
 
@@ -7,7 +8,7 @@
 #include <poll.h>
 #include <unistd.h>
 
-namespace pipelines {
+namespace workload {
 namespace {
 
 int open_proxy_socket(int domain, int type, int protocol, void*) {
@@ -43,7 +44,7 @@ Offsets offsets_of(const rd_kafka_topic_partition_list_t& list) {
     return offsets;
 }
 
-KafkaHandle::KafkaHandle(SourceConnection connection, Callbacks callbacks)
+KafkaHandle::KafkaHandle(Connection connection, Callbacks callbacks)
     : state_(new State{std::move(connection), std::move(callbacks), nullptr}) {}
 
 KafkaHandle::~KafkaHandle() {
@@ -66,8 +67,7 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(base::ErrorCategory::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
-    // The creator of a mapping chooses its topics and its group, so the client must not be the owner.
-    rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
+    if (!state_->connection.acts_as_owner) rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
     if (state_->connection.requires_own_server)
         rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
@@ -78,6 +78,16 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
     // The token must also be renewed while the caller waits for a function.
     if (state_->connection.iam_token)
         rd_kafka_error_destroy(rd_kafka_sasl_background_callbacks_enable(get()));
+    return {};
+}
+
+base::Result<> KafkaHandle::subscribe(const std::vector<std::string>& topics) {
+    rd_kafka_poll_set_consumer(get());
+    Offsets list;
+    for (const std::string& topic : topics) list[{topic, RD_KAFKA_PARTITION_UA}] = RD_KAFKA_OFFSET_INVALID;
+    if (const auto error = rd_kafka_subscribe(get(), partition_list(list).get()))
+        return base::Error(base::ErrorCategory::invalid_config,
+                           std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
     return {};
 }
 
@@ -92,7 +102,7 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
     });
     if (type == RD_KAFKA_PRODUCER) {
         rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
-            if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(message->err);
+            if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(*message);
         });
     } else {
         rd_kafka_conf_set_rebalance_cb(
@@ -111,7 +121,7 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
     rd_kafka_conf_enable_sasl_queue(conf, 1);
     rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, [](rd_kafka_t* client, const char*, void* opaque) {
         constexpr base::TimestampMs lifetime_ms = 15 * 60 * 1000;
-        const SourceConnection& connection = self(opaque)->connection;
+        const Connection& connection = self(opaque)->connection;
         std::array<char, 256> reason{};
         if (rd_kafka_oauthbearer_set_token(
                 client, connection.iam_token().c_str(), base::SystemClock().wall_ms() + lifetime_ms,
@@ -120,4 +130,4 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
     });
 }
 
-} // namespace pipelines
+} // namespace workload

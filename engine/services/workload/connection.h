@@ -1,0 +1,35 @@
+#pragma once
+// How a librdkafka client reaches a cluster, and its positions there. Plain values; any thread.
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+
+namespace workload {
+
+struct Connection {
+    std::string bootstrap_servers;
+    std::map<std::string, std::string> properties; ///< librdkafka's. They can contain secrets.
+    /// For IAM authentication: returns a new OAUTHBEARER token that is valid for 15 minutes. Any thread.
+    std::function<std::string()> iam_token;
+    std::string principal;            ///< For whom `iam_token` signs.
+    bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
+    /// If false, brokers never take the client for the owner. Another principal may have chosen its topics.
+    bool acts_as_owner = false;
+
+    bool operator==(const Connection& other) const {
+        return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
+               principal == other.principal;
+    }
+};
+
+struct TopicPartition {
+    std::string topic;
+    std::int32_t partition = 0;
+    auto operator<=>(const TopicPartition&) const = default;
+};
+/// The next offset to read in each partition.
+using Offsets = std::map<TopicPartition, std::int64_t>;
+
+} // namespace workload
