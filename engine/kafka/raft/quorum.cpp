@@ -1,3 +1,23 @@
+// The roles of a voter and their timers. Two invariants make elections safe (KIP-595):
+//
+// - An epoch has at most one leader. A voter votes once per epoch: only a higher epoch clears `voted_`, and
+//   the caller syncs the vote before it sends any message of the same Ready.
+// - A leader has every committed record. The majority that elected it overlaps the majority that stored the
+//   record, and no voter votes for a log that is behind its own.
+//
+// Neither depends on time. The timers only decide when a voter moves to its next role:
+//
+// - unattached or follower to prospective: it has not heard from a leader. The pre-vote keeps the epoch, so a
+//   voter that returns from a network partition does not depose a working leader (KIP-996).
+// - prospective to candidate: it has won the pre-vote. This is the only transition that creates an epoch. A
+//   candidate that does not win in time becomes prospective again.
+// - candidate to leader: a majority has voted for it. It appends a LeaderChange record at once, because the
+//   records of earlier epochs commit only together with one of its own.
+// - leader to resigned: it has lost its majority, cannot write, hands over or has restarted. It never leads
+//   this epoch again, because it may have lost unsynced records that followers have, and would write
+//   different ones with the same offsets and epoch. It becomes unattached after an election timeout.
+// - any role to follower or unattached: it has learned of a higher epoch, with or without its leader.
+
 #include "kafka/raft/quorum.h"
 
 #include "base/assert.h"

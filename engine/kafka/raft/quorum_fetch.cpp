@@ -1,4 +1,9 @@
 // Log replication: serving fetches as the leader, and applying fetch responses as a follower.
+//
+// Invariant: a majority of the voters has synced every record below the high watermark. A fetch offset is the
+// follower's acknowledgement, so a follower syncs its appends before it fetches again. The leader counts that
+// offset only if the follower's log is a prefix of its own, and counts itself only up to `durable_end_`.
+
 #include "base/planted.h"
 #include "kafka/raft/majority.h"
 #include "kafka/raft/quorum.h"
@@ -189,6 +194,8 @@ bool Quorum::accept_fetched(const FetchResponse& response) {
     return true;
 }
 
+/// The logs may still differ below the new end, which the next fetch reveals. A leader that asks to remove
+/// committed records has lost data, so this voter refuses and keeps its copy.
 bool Quorum::truncate(const EndOffset& diverging) {
     const EndOffset ours = log_.end_of(diverging.epoch);
     const Offset to = ours.epoch == diverging.epoch ? std::min(ours.end, diverging.end) : ours.end;

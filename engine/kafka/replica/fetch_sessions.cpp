@@ -1,3 +1,15 @@
+// Invariant: each partition of a session is in either `due` or `idle`, and an idle one has nothing new for
+// the client. A fetch skips idle partitions, so the broker must call mark() for every change that a client
+// can see.
+//
+// - A partition becomes due when a request lists it or mark() reports a change.
+// - It becomes idle only after a read that found no records, error, diverging epoch or preferred replica. One
+//   that returned records stays due, because the client may fetch the same offset again without listing it.
+//
+// A response omits what earlier responses contained. A client that lost one cannot continue unnoticed,
+// because each session epoch is accepted only once. Eviction is safe too: in both cases the client gets an
+// error and starts again with a full fetch (KIP-227).
+
 #include "kafka/replica/fetch_sessions.h"
 
 #include "base/assert.h"

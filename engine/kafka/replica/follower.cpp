@@ -1,3 +1,9 @@
+// Invariant: a follower appends only to a log that is a prefix of the leader's. One leader writes all records
+// of an epoch, so the fetch offset and the last fetched epoch let the leader check the whole log (KIP-101).
+//
+// A change of leader does not by itself truncate the log. The follower's high watermark lags behind the
+// leader's, so truncating to it could remove committed records.
+
 #include "kafka/replica/follower.h"
 
 #include "base/planted.h"

@@ -1,3 +1,14 @@
+// Invariant: every replica that the controller may have in the ISR has all records below the high watermark.
+// So the controller can elect any of them without losing an acknowledged acks=all write.
+//
+// The controller changes the ISR before the leader learns of it. The high watermark therefore waits for the
+// maximal ISR, which is the union of the committed ISR and the proposed one (KIP-497):
+//
+// - A joining replica counts from the moment it is proposed, and a leaving one until its removal is
+//   confirmed.
+// - A proposal with an unknown result, such as a timeout, keeps counting and is sent again.
+// - A newer partition epoch ends the proposal, because the controller rejects one that names an older epoch.
+
 #include "kafka/replica/leader.h"
 
 #include "base/assert.h"
@@ -138,6 +149,8 @@ Effects Leader::fetched(const FollowerFetch& fetch, Instant now) {
     Peer* from = peer(fetch.id);
     if (!from) return effects;
     RIPARIUM_ASSERT(fetch.offset <= log_end_, "a follower that is ahead has diverged");
+    // Under constant writes a healthy follower may never fetch at the log end. If it has reached the log end
+    // as of its previous fetch, it counts as caught up at the time of that fetch.
     if (fetch.offset >= log_end_)
         from->caught_up = now;
     else if (fetch.offset >= from->end_at_last_fetch && from->end_at_last_fetch.value >= 0)
@@ -168,6 +181,8 @@ bool Leader::out_of_sync(const Peer& peer, Instant now) const {
     return !caught_up(peer, now);
 }
 
+/// A new leader's high watermark can be behind that of the previous leader. Any record before `epoch_start_`
+/// may be committed, so a replica must have those records too.
 bool Leader::may_join(const Peer& peer) const {
     if (in_maximal_isr(peer.id) || !peer.log_end) return false;
     if (RIPARIUM_PLANTED(join_before_caught_up)) return eligible(peer);

@@ -1,4 +1,20 @@
 // Broker registration, heartbeats, fencing and controlled shutdown (KIP-631).
+//
+// Invariant: only an active broker (unfenced and not shutting down) leads partitions. The decision that makes
+// a broker inactive also moves its leaderships.
+//
+// - A new incarnation starts fenced. Its broker epoch is the offset of its registration record, so it is
+//   higher than all earlier ones, and the previous incarnation's requests fail with STALE_BROKER_EPOCH.
+// - fenced to unfenced: the broker has replayed its own registration. It has then seen the records that took
+//   away the previous incarnation's leaderships, and cannot act on those.
+// - unfenced to fenced: its session has ended, or it asks for it. It may still believe that it leads, but it
+//   cannot commit records once the new leader stops fetching from it, and cannot shrink the ISR with its old
+//   epoch.
+// - unfenced to controlled_shutdown: it gives up its leaderships but keeps running until all active brokers
+//   know the new leaders, so that none directs clients to a stopped broker.
+//
+// Sessions are not in the log. A new controller gives every broker a full session timeout.
+
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/controller/leadership.h"
 #include "kafka/metadata/record_versions.h"
@@ -336,6 +352,8 @@ std::optional<Decision<TickResult>> ControllerCore::tick(base::Instant now) {
     return balanced;
 }
 
+/// Fences at most one broker. Partition changes are computed from the image, so those of a second broker
+/// would put the first one back into the ISRs that they share.
 std::optional<Decision<TickResult>> ControllerCore::fence_expired_broker(base::Instant now) {
     const auto due = next_session_end();
     if (!due || now < *due) return std::nullopt;

@@ -1,4 +1,8 @@
 // AlterPartition: ISR changes requested by partition leaders (KIP-497, KIP-841, KIP-903).
+//
+// A request is a compare-and-set on the partition epoch, which every change of the partition increases. So a
+// delayed or repeated request cannot undo an election or bring back a replica that was removed since.
+
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/record_versions.h"
 

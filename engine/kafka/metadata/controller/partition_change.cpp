@@ -1,3 +1,12 @@
+// Invariant: every member of the ISR and of the ELR has all committed records, so electing one loses nothing.
+// The leader maintains this for the ISR (replica/leader.cpp), and this file for the ELR (KIP-966):
+//
+// - A replica enters the ELR when it leaves an ISR that is then below min ISR.
+// - The ELR is cleared when the ISR reaches min ISR, because the high watermark then advances without it.
+// - A replica leaves the ELR after an unclean shutdown, because it may have lost unsynced records.
+// - An unclean election clears the ELR and makes the new leader the only ISR member. Its log now defines what
+//   is committed, and the others may diverge from it.
+
 #include "kafka/metadata/controller/partition_change.h"
 
 #include "base/planted.h"
@@ -27,6 +36,8 @@ public:
     }
 
 private:
+    /// The old replicas are removed only when every remaining replica is in the ISR, so the partition has its
+    /// full new replication factor at that moment. A removed leader is replaced in the same record.
     void complete_reassignment() {
         if (target_.adding.empty() && target_.removing.empty()) return;
         const Replicas isr = without(target_.isr, target_.removing);

@@ -49,6 +49,9 @@ struct Rack {
     }
 };
 
+/// A partition takes one broker from every rack that has any left before it takes another from the same rack.
+/// A BrokerList returns each broker once per partition, so the replicas are distinct. The first rack advances
+/// with each partition, which spreads the preferred leaders.
 class Racks {
 public:
     Racks(const std::vector<UsableBroker>& brokers, base::Rng& rng) : rng_(rng) {
