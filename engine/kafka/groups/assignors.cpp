@@ -98,6 +98,8 @@ private:
         MemberLoad* from = most_loaded_with(topic);
         if (!from) return false;
         MemberLoad& to = least_loaded(subscribers_by_topic_[topic]);
+        // A difference of one would only swap the two loads. A larger one lowers the sum of the squared
+        // loads.
         if (from->load < to.load + 2) return false;
         auto& partitions = from->partitions[topic];
         const std::int32_t moved = *partitions.rbegin();

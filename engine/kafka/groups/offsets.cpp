@@ -128,6 +128,8 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
     verify();
 }
 
+/// The offset whose record is later in the log wins, even if an earlier one's transaction commits after it.
+/// Compaction keeps that same record, so it does not change the result of a replay.
 void Coordinator::apply_offset(Group& group, const OffsetKey& key, const CommittedOffset& committed,
                                std::optional<std::int64_t> producer) {
     auto& offsets = producer ? group.pending_txn_offsets[*producer] : group.offsets;

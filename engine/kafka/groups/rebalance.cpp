@@ -1,5 +1,22 @@
 // The classic rebalance protocol. When the membership changes, all members rejoin and the leader computes the
 // assignment. Members receive their assignments once those are committed to the log.
+//
+// Invariant: a member's SyncGroup, Heartbeat and OffsetCommit succeed only in the current generation. So a
+// member that missed a rebalance cannot overwrite the offsets of a partition's new owner.
+//
+// - preparing_rebalance: heartbeats tell the members to rejoin. The generation is unchanged, so they can
+//   still commit offsets for the partitions that they give up. The state ends when all have joined, or at the
+//   join deadline, which removes the dynamic members that have not. Only then does the generation increase.
+// - completing_rebalance: the group waits for the leader's assignment and then for its write. No member has
+//   an assignment of this generation yet, so OffsetCommit is refused. A membership change or a failed write
+//   returns the group to preparing_rebalance.
+// - stable: the assignment is committed, and SyncGroup returns it at once.
+// - empty: the join phase ended without members. The offsets remain.
+//
+// The log holds only the stable and empty states. A new coordinator resumes from the last of them and may
+// reuse the generation of an unfinished rebalance. That is safe, because no member received an assignment in
+// it.
+
 #include "base/planted.h"
 #include "kafka/groups/codes.h"
 #include "kafka/groups/coordinator.h"

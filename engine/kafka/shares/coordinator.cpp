@@ -1,3 +1,11 @@
+// Invariant: a request is checked against the committed state when it leaves the queue, and no other write of
+// its share-partition is then in flight. Two epochs keep outdated writers out:
+//
+// - A read with a new leader epoch commits that epoch before it responds. So each write of the previous
+//   leader is either part of the state that the new leader reads, or is fenced.
+// - initialize() sets the state epoch. A higher one fences a leader that still has the state from before a
+//   reset.
+
 #include "kafka/shares/coordinator.h"
 
 #include "kafka/wire/coordinator_codes.h"
@@ -278,6 +286,7 @@ void Coordinator::snapshot_all(const Now& now) {
     on_snapshot_done(true);
 }
 
+/// One failed snapshot cancels the deletion, because its state still depends on records before the mark.
 void Coordinator::on_snapshot_done(bool committed) {
     all_snapshots_stored_ = all_snapshots_stored_ && committed;
     if (--pending_snapshots_ == 0) ready_.delete_marked = all_snapshots_stored_;

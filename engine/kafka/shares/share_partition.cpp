@@ -1,3 +1,17 @@
+// Invariant: at most one member holds a record, and a record is not delivered again once the acknowledgement
+// that accepts or rejects it has succeeded.
+//
+// - available to acquired: the delivery count increases. This is not stored, so a new leader finds the record
+//   available and does not count that delivery.
+// - acquired to acknowledged, archived or available, by an acknowledgement: the record stays acquired, with
+//   `decided` set, until the write ends. Meanwhile it cannot expire, be released or be acknowledged again, so
+//   a failed write is undone by clearing `decided`.
+// - acquired to available, by a lock timeout or a closed session: this takes effect at once and is stored
+//   afterwards, because losing it costs only one more delivery. At the delivery limit the record is archived.
+//
+// Acknowledged and archived are final. The start offset passes only final or deleted records, so one
+// unfinished record keeps all later ones counting towards `max_in_flight`.
+
 #include "kafka/shares/share_partition.h"
 
 #include "base/assert.h"

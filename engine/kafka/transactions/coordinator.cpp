@@ -1,3 +1,20 @@
+// Invariant: all partitions of a transaction get the same outcome (KIP-98). `Entry::now` changes only when a
+// record is committed, and markers are derived from it alone, so a failed write needs no rollback.
+//
+// - empty or complete to ongoing: a partition is added. verify() accepts it only once that record is
+//   committed, so every later coordinator knows that the partition needs a marker.
+// - ongoing to prepare_commit or prepare_abort: this record decides the outcome. No request or timeout
+//   changes a prepared transaction, so EndTxn can succeed before the markers are written.
+// - prepare to complete: every partition has its marker. The next transaction waits for this, because a
+//   marker ends whichever transaction its producer has open. `unmarked` is not stored, so a new coordinator
+//   sends all markers again. Their coordinator epoch makes the partitions reject late markers of the previous
+//   one.
+// - empty or complete to empty: InitProducerId issues an epoch. It aborts an ongoing transaction first.
+// - empty or complete to dead: the id has expired. An ongoing or prepared transaction never expires, because
+//   its partitions would block read_committed consumers forever.
+//
+// No transition enters prepare_epoch_fence: fence() writes prepare_abort directly.
+
 #include "kafka/transactions/coordinator.h"
 
 #include "base/assert.h"

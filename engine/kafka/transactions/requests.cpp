@@ -93,6 +93,8 @@ void Coordinator::fence(const Now& now, EntryIt at) {
     write(now, at, std::move(next), std::nullopt);
 }
 
+/// A request without an expected epoch comes from a new producer. It clears `previous_epoch`, so that the
+/// fenced producer cannot pass as a retry and obtain the new epoch (KIP-360).
 void Coordinator::bump_epoch(const Now& now, EntryIt at, Request request) {
     const Transaction& current = at->second.now;
     const bool known = current.producer_epoch >= 0;
@@ -205,6 +207,8 @@ void Coordinator::prepare_end(const Now& now, EntryIt at, Request request) {
     Transaction next = at->second.now;
     CoordinatorResponse then{request.token, ErrorCode::none, {}};
     if (request.version >= 2) {
+        // The markers carry the bumped epoch, so the partitions reject late writes of this transaction
+        // (KIP-890). They must also carry the old producer id, so a new id takes effect only in complete().
         if (next.epoch_exhausted()) {
             const auto fresh = take_producer_id(at, request);
             if (!fresh) return;

@@ -1,3 +1,13 @@
+// Invariant: a shard serves requests only while this broker leads its partition, and only after it has
+// replayed all records of earlier leaders.
+//
+// - Loading ends at a fixed offset, because a shard appends nothing until it is loaded.
+// - A shard whose replay fails stays unavailable. Skipping a record could bring back an old offset or lose
+//   the outcome of a transaction.
+// - A shard is destroyed when leadership moves, because the next leader may keep or truncate its pending
+//   appends. Their callbacks hold weak pointers, so they cannot reach a later shard that reuses the append
+//   ids.
+
 #include "kafka/broker/coordinators/coordinator_log.h"
 
 #include "base/hash.h"

@@ -17,6 +17,8 @@ public:
         // Partitions are shared as needed for every member to get at least one.
         if (parts > 0) members_per_partition_ = (count + parts - 1) / parts;
         const std::size_t shares = members_per_partition_ * parts;
+        // The quotas differ by at most one and add up to `shares`. So while a partition has no member, some
+        // member has quota left for it, whichever previous assignments were kept.
         const auto up_to = [&](std::size_t reader) { return (shares * reader + count - 1) / count; };
         for (std::size_t i = 0; i < count; ++i)
             members_.push_back({readers[i], up_to(i + 1) - up_to(i), std::vector<bool>(parts)});

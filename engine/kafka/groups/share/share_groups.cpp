@@ -1,3 +1,10 @@
+// Invariant: a group's `state` is the replay of its committed records. Tasks change a copy, the draft, which
+// replaces the state when its records are committed. A failed write only drops the draft.
+//
+// Initializing a partition changes two logs, so it takes three steps: the group commits `init_requested`, the
+// share coordinator creates the state, and the group commits `initialized`. After a failover between them,
+// the next heartbeat repeats the call. That resets no progress, because the partition was not assigned yet.
+
 #include "kafka/groups/share/share_groups.h"
 
 #include "kafka/groups/assignors.h"
