@@ -1,3 +1,6 @@
+// Invariant: both the epochs and their start offsets strictly increase, so either can be searched by
+// bisection. An epoch ends where the next entry starts, and only the last one can be empty.
+
 #include "kafka/storage/epoch_cache.h"
 
 #include "kafka/storage/checkpoint_text.h"
@@ -44,6 +47,7 @@ EpochEnd EpochCache::end_of(base::LeaderEpoch epoch, base::Offset log_end) const
     const auto higher =
         std::upper_bound(entries_.begin(), entries_.end(), epoch,
                          [](base::LeaderEpoch e, const Entry& entry) { return e < entry.epoch; });
+    // An epoch older than all entries ended no later than the start of the first one.
     if (higher == entries_.begin()) return {epoch, higher->start};
     return {std::prev(higher)->epoch, higher->start};
 }

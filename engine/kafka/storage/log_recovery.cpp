@@ -1,6 +1,14 @@
 // Opens and recovers a log. After a clean shutdown the files are trusted. Otherwise every batch after the
 // recovery point is verified and a torn tail is truncated. Missing indexes, epochs and producer state are
 // rebuilt.
+//
+// The aim is a prefix of the log as it was written, because replication repairs only a missing tail.
+//
+// - Batches below the recovery point were synced, so at most their headers are read.
+// - Later pages may have reached the disk in any order. So the first invalid batch ends the log, and all
+//   later batches and segments are dropped even if they are valid.
+// - Epochs and producer snapshots beyond the new end are dropped too. Such a snapshot would make the retry of
+//   a lost batch look like a duplicate, which is acknowledged without being written.
 
 #include "kafka/storage/log.h"
 

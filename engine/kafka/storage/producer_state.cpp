@@ -1,3 +1,10 @@
+// Invariant: while a producer has an entry, its accepted batches of one epoch have consecutive sequence
+// numbers. So a batch cannot overtake an earlier one that failed. A client has at most five batches in flight
+// per partition, so any batch that it may retry is among the five that are remembered.
+//
+// check() and check_marker() decide, and record() never refuses. Followers and recovery must accept whatever
+// the leader wrote, including the sequence gaps that compaction leaves.
+
 #include "kafka/storage/producer_state.h"
 
 #include "base/planted.h"
@@ -140,6 +147,8 @@ std::optional<base::Offset> ProducerState::first_unstable_offset() const {
     return open_transactions_.begin()->first;
 }
 
+/// An ended transaction still counts until its marker is below the high watermark, because a change of leader
+/// could truncate the marker and leave the transaction open again.
 base::Offset ProducerState::last_stable_offset(base::Offset high_watermark) {
     base::Offset stable = high_watermark;
     if (!open_transactions_.empty() && !RIPARIUM_PLANTED(undecided_is_stable))

@@ -25,6 +25,9 @@ PartitionTask::PartitionTask(TopicIdPartition partition, base::LeaderEpoch epoch
     : partition_(std::move(partition)), epoch_(epoch), options_(options),
       copier_(partition_, epoch, options.broker_id, seed) {}
 
+/// Retention takes two steps. The leader first advances the log start offset, and deletes a segment only once
+/// every live replica has followed. So a live replica that takes over does not offer offsets whose objects
+/// are gone. Each activity has its own backoff, so that a failing one does not block those after it.
 std::optional<Step> PartitionTask::next(const LeaderState& state, const MetadataCache& cache,
                                         RemoteView& view, Now now) {
     const RemoteLog& log = cache.log(partition_);

@@ -23,6 +23,9 @@ std::size_t memory_of(const SegmentMetadata& segment) {
            segment.leader_epochs.size() * sizeof(EpochEntry);
 }
 
+/// A segment's state only moves forward, so a repeated or delayed record cannot revive a segment whose
+/// objects are being removed. If one leader finishes a copy while another aborts it, the first record in the
+/// metadata log wins on every broker, and the second is rejected.
 bool is_valid_transition(const SegmentMetadata& segment, const SegmentUpdate& update) {
     switch (update.state) {
     case SegmentState::copy_started:

@@ -1,3 +1,7 @@
+// Invariant: a segment is `copy_finished` only after its upload has succeeded, because replicas delete their
+// local segments once they see that state. The upload starts only after `copy_started` was read back from the
+// metadata log, so the next leader can find and delete whatever an interrupted copy leaves behind.
+
 #include "kafka/tiering/segment_copier.h"
 
 #include "base/planted.h"

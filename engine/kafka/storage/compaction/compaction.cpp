@@ -1,3 +1,13 @@
+// Invariant: a committed value with a key is removed only if a later committed record has the same key.
+// Records keep their offsets and their order.
+//
+// - The first pass maps each key of the dirty range to its newest offset. The plan ends at or before the last
+//   stable offset and aborted batches are skipped, so a record that may yet disappear never replaces another.
+// - The second pass rewrites the segments, oldest first. So it can stop after any of them: the older values
+//   of a key are gone before its tombstone, and the records of a transaction before its marker.
+// - Removing a tombstone takes two compactions. The first stores a delete horizon in its batch, and one after
+//   that time removes it. This gives a consumer that read the old value time to see the deletion (KIP-534).
+
 #include "kafka/storage/compaction/compaction.h"
 
 #include "kafka/storage/compaction/compaction_output.h"

@@ -72,6 +72,7 @@ Result<bool> Log::is_overdue(std::size_t first_dirty) {
 }
 
 Result<DiskWork> Log::swap_in(const CleanedSegment& cleaned) {
+    // A truncation may have removed the newer records that justified dropping older ones.
     if (cleaned.truncations != truncations_) return truncated_during_compaction(partition_);
     if (auto noted = write_gaps_marker(); !noted) return noted.error();
     if (tiering_) tiering_->on_segments_changing();

@@ -63,6 +63,9 @@ Result<std::vector<fs::path>> mark_replaced(Disk& disk, const fs::path& folder, 
 
 } // namespace
 
+/// The rename of the new .log file to `.swap` is the commit point. Before it, the old segments are untouched
+/// and recovery discards the new files. After it, recovery repeats the remaining renames, which is safe
+/// because the new files were synced before the swap began.
 Result<std::vector<fs::path>> swap_segment(Disk& disk, const fs::path& folder, Offset base, Offset end) {
     if (auto renamed = rename_all(disk, folder, base, cleaned_suffix, swap_suffix); !renamed)
         return renamed.error();
