@@ -1,3 +1,16 @@
+// Invariant: a supervisor has at most one instance of its program. run_once() owns the ProcessGroup, whose
+// destructor kills and reaps the program on every return path, so a restart never overlaps the previous run.
+//
+// - starting to running: the readiness check has passed. It is not repeated during this run.
+// - starting or running to backing_off: the program could not start, was not ready in time, failed or exited,
+//   even with code 0.
+// - backing_off to starting: the delay has passed, and the next one doubles. Readiness alone does not reset
+//   it, or a program that crashes just after it becomes ready would always restart at the highest rate.
+// - any state to stopped: this is final, and is published only after the program has ended.
+//
+// Only the supervisor's thread changes the state. It calls the program's callbacks without holding `mutex`,
+// so a slow callback does not block status().
+
 #include "services/components/supervisor.h"
 
 #include "base/log.h"

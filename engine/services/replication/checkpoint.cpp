@@ -102,6 +102,8 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     return checkpoint;
 }
 
+/// The newest checkpoint is not enough: the last batch may come from an earlier run that chose other batch
+/// boundaries. So a checkpoint that does not list the log end leaves an earlier match in place.
 void ResumeSearch::observe(Checkpoint saved) {
     if (saved.target_id != result_.target_id) return; // The target topic was deleted since.
     superseded_ = superseded_ || saved.run > own_run_;

@@ -1,4 +1,15 @@
 // Finds where each partition's copy continues, and checks that the source still matches what was copied.
+//
+// The end of the target's log decides where to continue, so a lost Produce response does not matter. Each
+// record is written once, wherever the previous run stopped (decision 0072):
+//
+// - If a batch was announced but not written, the log ends at the position before it, and it is copied again.
+// - If it was written, the log ends at the position after it, which was saved before the batch was sent.
+// - If it is still in flight, both runs send a batch for the same target offset. All runs share one producer
+//   id and use that offset as the sequence number, so the target stores only one of them (see pipeline.h).
+//
+// The log ends are read before the checkpoints. In the other order, a run that is still active could announce
+// and write a batch in between, and its records would look like those of another producer.
 
 #include "services/replication/pipeline.h"
 #include "services/replication/selection.h"
