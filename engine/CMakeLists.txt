@@ -43,6 +43,6 @@ foreach(folder base io/crypto io/net io/http serde api metrics
                kafka/controller kafka/broker
                services/aws_sdk services/s3 services/workload services/monitoring services/replication services/components
                session/ipc session/router session/admin session/contexts session/external session/local
-               features aws/msk aws/gateway)
+               features aws/types aws/msk aws/gateway)
     add_subdirectory(${folder})
 endforeach()

@@ -2,8 +2,9 @@
 #pragma once
 
 #include "api/commands/command.h"
+#include "aws/types/request.h"
+#include "base/assert.h"
 #include "base/clock.h"
-#include "base/json/fields.h"
 
 #include <functional>
 #include <memory>
@@ -85,6 +86,11 @@ public:
     JsonObject tags_of(const std::string& arn) const;
     /// Encodes a time for the call's protocol.
     Json time(base::TimestampMs ms) const;
+    /// Encodes a generated response or structure for the call's protocol.
+    template <class Structure>
+    JsonObject encode(const Structure& value) const {
+        return to_json(value, numeric_times ? aws::write_epoch_seconds : aws::write_iso_time);
+    }
     /// Builds an ARN in the caller's region.
     std::string arn(std::string_view service_name, std::string_view resource) const;
     /// Whether the resource is in the caller's region. The owner sees all regions.
@@ -98,6 +104,13 @@ public:
 
     /// One page of `all`, by maxResults and nextToken, or MaxResults and NextToken.
     JsonObject page(std::string_view name, const JsonArray& all) const;
+    /// One page of a generated response whose only member that is set is a list.
+    template <class Response>
+    JsonObject page(const Response& all) const {
+        const JsonObject out = encode(all);
+        RIPARIUM_ASSERT(out.size() == 1, "only the list is set");
+        return page(out.begin()->key(), out.begin()->value().as_array());
+    }
 
     /// Sends commands to clusters and defers the response, which the callback builds from their results.
     /// Handlers return its result directly.

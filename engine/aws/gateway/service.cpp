@@ -40,8 +40,6 @@ std::string row_error(const Operation& operation, const ServiceModel& service) {
     if (model == service.operations.end())
         return "has no model: add it to models/served.py and run generate.py";
     if (!operation.run) return "has no handler";
-    if (operation.protocols != service.protocols)
-        return fmt::format("must declare the protocol {}", protocol_names(service.protocols));
     if (operation.effect == Effect{}) return "does not declare whether it writes";
     if (model->second.route.starts_with("GET ") && !operation.is_read_only()) return "writes on a GET route";
     if (!model->second.route.empty() && !model->second.route.starts_with("GET ") && operation.is_read_only())
@@ -62,8 +60,10 @@ struct ServiceRegistry {
             const ServiceModel& model = models[std::string(service.name)];
             const std::vector<std::string> errors = declaration_errors(service, model);
             RIPARIUM_ASSERT(errors.empty(), errors[0].c_str());
-            for (Operation& operation : service.operations)
+            for (Operation& operation : service.operations) {
                 operation.model = &model.operations.find(operation.name)->second;
+                operation.protocols = model.protocols;
+            }
         }
     }
 

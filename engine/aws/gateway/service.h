@@ -12,18 +12,35 @@ namespace gateway {
 enum class Effect { reads = 1, writes };
 
 struct Operation {
-    using Handler = JsonObject (*)(Call& call);
+    using Handler = std::function<JsonObject(Call&)>;
 
     /// No argument has a default, so a row that omits a declaration does not compile.
     Operation(std::string_view operation_name, Protocols accepted, Effect on_state, Permission needed,
               Handler handler)
         : name(operation_name), protocols(accepted), effect(on_state), permission(std::move(needed)),
-          run(handler) {}
+          run(std::move(handler)) {}
+    /// The handler's request type, from aws/types, names the operation. The handler returns the request's
+    /// Response or nothing. It returns JSON for a page, a deferred response, or a struct of the store.
+    template <class Request, class Output>
+    Operation(Effect on_state, Permission needed, Output (*handler)(Call&, const Request&))
+        : name(Request::operation.name), effect(on_state), permission(std::move(needed)),
+          run([handler](Call& call) -> JsonObject {
+              Request request;
+              call.read(request);
+              if constexpr (std::is_void_v<Output>) {
+                  handler(call, request);
+                  return {};
+              } else if constexpr (std::is_same_v<Output, JsonObject>) {
+                  return handler(call, request);
+              } else {
+                  return call.encode<typename Request::Response>(handler(call, request));
+              }
+          }) {}
 
     bool is_read_only() const { return effect == Effect::reads; }
 
     std::string_view name;
-    Protocols protocols;
+    Protocols protocols{};
     Effect effect;
     Permission permission;
     Handler run;

@@ -54,6 +54,11 @@ void JsonFields::others(JsonObject& members) {
     merge(members, rest);
 }
 
+void JsonFields::decode(const Json& json, JsonTime& value, const Location& at) {
+    if (!at.read_time) return decode(json, value.ms, at);
+    if (const auto time = at.read_time(json); at.require(time.has_value(), "a time")) value = *time;
+}
+
 void JsonFields::decode(const Json& json, bool& value, const Location& at) {
     if (at.require(json.is_bool(), "true or false")) value = json.get_bool();
 }

@@ -12,6 +12,7 @@
 // Any thread.
 #pragma once
 
+#include "base/clock.h"
 #include "base/json/members.h"
 #include "base/result.h"
 
@@ -25,9 +26,29 @@ constexpr std::string_view enum_name(Enum value) {
     return enum_names(value)[static_cast<std::size_t>(value)];
 }
 
+/// A point in time whose JSON form depends on the protocol.
+struct JsonTime {
+    TimestampMs ms;
+    JsonTime(TimestampMs epoch_ms = 0) : ms(epoch_ms) {}
+    bool operator==(const JsonTime&) const = default;
+};
+/// Without these, a JsonTime is an integer of epoch milliseconds.
+using TimeWriter = Json (*)(TimestampMs);
+using TimeReader = std::optional<TimestampMs> (*)(const Json&);
+
+/// `value` is a struct with `fields`, or a map.
+template <class T>
+JsonObject to_json(const T& value, TimeWriter write_time = nullptr);
+
+/// Merges `json` into `value`: a member that is missing or null keeps its value, and a vector is replaced.
+/// Fails on a wrong type, a number out of range or an unknown enum name, and leaves `value` partly changed.
+/// The error has the member's path, which starts with `name`.
+template <class T>
+Result<> read_json(const Json& json, T& value, std::string_view name, TimeReader read_time = nullptr);
+
 class JsonFields {
 public:
-    /// `path` is dotted, as in json_members.h. Its text must outlive the call of `fields`.
+    /// `path` is dotted, as in members.h. Its text must outlive the call of `fields`.
     template <class T>
     void operator()(std::string_view path, T& member) {
         if (target_)
@@ -44,22 +65,23 @@ public:
 
 private:
     template <class T>
-    friend JsonObject to_json(const T& value);
+    friend JsonObject to_json(const T& value, TimeWriter write_time);
     template <class T>
-    friend Result<> read_json(const Json& json, T& value, std::string_view name);
+    friend Result<> read_json(const Json& json, T& value, std::string_view name, TimeReader read_time);
 
     /// Where a value is in the document that is being read.
     struct Location {
         const Location* parent;
         std::string_view name;
         std::optional<Error>& error;
+        TimeReader read_time;
 
-        Location child(std::string_view child_name) const { return {this, child_name, error}; }
+        Location child(std::string_view child_name) const { return {this, child_name, error, read_time}; }
         /// Records the first error. Returns `holds`.
         bool require(bool holds, std::string_view expected) const;
     };
 
-    explicit JsonFields(JsonObject& target) : target_(&target) {}
+    JsonFields(JsonObject& target, TimeWriter write_time) : target_(&target), write_time_(write_time) {}
     JsonFields(const JsonObject& source, const Location& location) : source_(&source), location_(&location) {}
 
     /// Returns null if the member is missing or null.
@@ -67,7 +89,7 @@ private:
 
     template <class T>
     void write(std::string_view path, const T& member) {
-        make_at(*target_, path) = encode(member);
+        make_at(*target_, path) = encode(member, write_time_);
     }
     template <class T>
     void write(std::string_view path, const std::optional<T>& member) {
@@ -75,8 +97,10 @@ private:
     }
 
     template <class T>
-    static Json encode(const T& value) {
-        if constexpr (std::is_enum_v<T>) {
+    static Json encode(const T& value, [[maybe_unused]] TimeWriter write_time) {
+        if constexpr (std::is_same_v<T, JsonTime>) {
+            return write_time ? write_time(value.ms) : Json(value.ms);
+        } else if constexpr (std::is_enum_v<T>) {
             return Json(enum_name(value));
         } else if constexpr (std::is_arithmetic_v<T> || std::is_same_v<T, std::string> ||
                              std::is_same_v<T, JsonObject>) {
@@ -87,15 +111,15 @@ private:
             return object;
         } else if constexpr (requires { typename T::mapped_type; }) {
             JsonObject object;
-            for (const auto& entry : value) object[entry.first] = encode(entry.second);
+            for (const auto& entry : value) object[entry.first] = encode(entry.second, write_time);
             return object;
         } else if constexpr (requires { typename T::value_type; }) {
             JsonArray array;
-            for (const auto& item : value) array.push_back(encode(item));
+            for (const auto& item : value) array.push_back(encode(item, write_time));
             return array;
         } else {
             JsonObject object;
-            JsonFields writer(object);
+            JsonFields writer(object, write_time);
             const_cast<T&>(value).fields(writer); // A writer does not modify the members.
             return object;
         }
@@ -104,6 +128,7 @@ private:
     static void decode(const Json& json, bool& value, const Location& at);
     static void decode(const Json& json, double& value, const Location& at);
     static void decode(const Json& json, std::string& value, const Location& at);
+    static void decode(const Json& json, JsonTime& value, const Location& at);
     static void decode(const Json& json, JsonObject& value, const Location& at);
     static void decode(const Json& json, std::set<std::string>& value, const Location& at);
     /// decode_integer() and decode_enum() return 0 after an error.
@@ -145,24 +170,21 @@ private:
     }
 
     JsonObject* target_ = nullptr;
+    TimeWriter write_time_ = nullptr;
     const JsonObject* source_ = nullptr;
     const Location* location_ = nullptr;
     std::vector<std::string_view> consumed_paths_;
 };
 
-/// `value` is a struct with `fields`, or a map.
 template <class T>
-JsonObject to_json(const T& value) {
-    return std::move(JsonFields::encode(value).as_object());
+JsonObject to_json(const T& value, TimeWriter write_time) {
+    return std::move(JsonFields::encode(value, write_time).as_object());
 }
 
-/// Merges `json` into `value`: a member that is missing or null keeps its value, and a vector is replaced.
-/// Fails on a wrong type, a number out of range or an unknown enum name, and leaves `value` partly changed.
-/// The error has the member's path, which starts with `name`.
 template <class T>
-Result<> read_json(const Json& json, T& value, std::string_view name) {
+Result<> read_json(const Json& json, T& value, std::string_view name, TimeReader read_time) {
     std::optional<Error> error;
-    JsonFields::decode(json, value, JsonFields::Location{nullptr, name, error});
+    JsonFields::decode(json, value, JsonFields::Location{nullptr, name, error, read_time});
     if (error) return *error;
     return {};
 }

@@ -1,5 +1,5 @@
 // Lenient access to JSON members by dotted path, such as "encryptionInfo.encryptionInTransit.inCluster". A
-// member that is missing or has another type gives a default. To report errors, use json_reader.h. Any
+// member that is missing or has another type gives a default. To report errors, use reader.h. Any
 // thread.
 #pragma once
 

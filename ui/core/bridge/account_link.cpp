@@ -46,6 +46,24 @@ void AccountLink::call(const QString& operation, const QJsonObject& in, QObject*
           });
 }
 
+void AccountLink::send(aws::AnyRequest request, QObject* context,
+                       std::function<void(const base::JsonObject&)> done, Failed failed) {
+    const auto deliver = [this, alive = QPointer(context), done, failed](bool ok,
+                                                                         const base::JsonObject& response) {
+        const auto here = [=] {
+            if (alive && ok) done(response);
+            if (alive && !ok && failed) failed(QString::fromStdString(base::text_at(response, "message")));
+        };
+        QMetaObject::invokeMethod(this, here, Qt::QueuedConnection);
+    };
+    if (const QString why = open(); !why.isEmpty()) return deliver(false, {{"message", why.toStdString()}});
+    if (!request.region.empty()) request.input["region"] = request.region;
+    call_(std::string(request.name.service), std::string(request.name.name), base::json_text(request.input),
+          [deliver](bool ok, const std::string& json) {
+              deliver(ok, base::parse_object(json).value_or(base::JsonObject()));
+          });
+}
+
 void AccountLink::setEndpointEnabled(bool enabled, QObject* context, Done done, Failed failed) {
     const QPointer alive(context);
     const auto changed = [this, enabled, alive, done = std::move(done)](const QJsonObject& response) {

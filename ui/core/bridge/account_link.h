@@ -3,7 +3,7 @@
 // enables it. UI thread.
 #pragma once
 
-#include "base/result.h"
+#include "aws/types/request.h"
 
 #include <QJsonObject>
 #include <QObject>
@@ -47,6 +47,21 @@ public:
     /// Calls `operation` ("kafka:ListClusters"). One callback runs asynchronously if `context` still exists.
     void call(const QString& operation, const QJsonObject& in, QObject* context, Done done,
               Failed failed = {});
+    /// Sends a request of aws/types. One callback runs asynchronously if `context` still exists. Without a
+    /// `region`, an ARN in the request decides.
+    template <class Request>
+    void call(const Request& request, QObject* context,
+              std::function<void(const typename Request::Response&)> done, const Failed& failed = {},
+              const std::string& region = {}) {
+        aws::AnyRequest erased(request);
+        if (!region.empty()) erased.region = region;
+        const auto read = [done = std::move(done), failed](const base::JsonObject& json) {
+            const auto response = aws::read_response<typename Request::Response>(json);
+            if (response && done) done(*response);
+            if (!response && failed) failed(QString::fromStdString(response.error().detail));
+        };
+        send(std::move(erased), context, read, failed);
+    }
     /// Adds the cluster to the account unless it is already there. The response contains the clusterArn.
     void adopt(const QString& document, const QString& dataDir, QObject* context, Done done,
                Failed failed = {});
@@ -66,6 +81,8 @@ signals:
 private:
     /// Returns an error message, which is empty if the account is open.
     QString open();
+    void send(aws::AnyRequest request, QObject* context, std::function<void(const base::JsonObject&)> done,
+              Failed failed);
 
     AccountPort port_;
     AccountPort::Call call_;

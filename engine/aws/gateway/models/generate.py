@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Write the gateway's service models from the installed botocore. served.py selects the operations.
+"""Write the gateway's service models and aws/types/shapes from the installed botocore. served.py selects the operations.
 
 Usage: generate.py [--check]. With --check, write nothing and fail if a checked-in model differs.
 The format is described in ../service_model.h. riparium.json is written by hand.
@@ -84,13 +84,53 @@ class ServiceConverter:
                 'operations': operations}
 
 
+class ShapeCollector:
+    """Names the structures of a service's requests and responses. A structure has the members that any of its uses needs."""
+
+    def __init__(self, converter):
+        self.converter, self.structures = converter, {}
+        self.kept = served.RESPONSE_MEMBERS.get(converter.name, {})
+
+    def type_of(self, name, model=None):
+        """`model` is the shape's part of a request's model, or None in a response."""
+        source = self.converter.source['shapes'][name]
+        if source['type'] == 'list':
+            return f"[{self.type_of(source['member']['shape'], model and model['item'])}]"
+        if source['type'] == 'map':
+            return f"{{{self.type_of(source['value']['shape'], model and model['item'])}}}"
+        if source['type'] != 'structure':
+            return source['type']
+        self.structures.setdefault(name, {}).update(self.members(name, model))
+        return name
+
+    def members(self, name, model):
+        source = self.converter.source['shapes'][name]['members']
+        if model:
+            shapes = {self.converter.wire_name(*it): it[1]['shape'] for it in source.items()}
+            return {wire: self.type_of(shapes[wire], member) if wire in shapes else member['type'].replace('structure', 'document')
+                    for wire, member in model['members'].items()}
+        shapes = {member.get('locationName', key): member['shape'] for key, member in source.items()}
+        kept = [word.partition(':')[::2] for word in self.kept.get(name, ' '.join(shapes)).split()]
+        return {wire: own_type or self.type_of(shapes[wire]) for wire, own_type in kept}
+
+    def shapes(self, model):
+        operations = {}
+        for name, operation in model['operations'].items():
+            source = self.converter.source['operations'][name]
+            members = self.members(source['input']['shape'], operation) if 'input' in source else {}
+            parts = {'request': {wire: text for wire, text in members.items() if text != operation['members'][wire]['type']},
+                     'response': 'output' in source and self.type_of(source['output']['shape'])}
+            operations[name] = {key: value for key, value in parts.items() if value}
+        return {'notice': NOTICE, 'operations': operations, 'structures': dict(sorted(self.structures.items()))}
+
+
 def formatted(value, indent=''):
     """Return JSON with one operation or member per line, so that a diff shows what changed."""
     if not isinstance(value, dict):
         return json.dumps(value)
     parts = []
     for key, member in value.items():
-        if key in ('operations', 'members') and member:
+        if key in ('operations', 'members', 'structures') and member:
             lines = (f'\n{indent} {json.dumps(name)}: {formatted(one, indent + " ")}' for name, one in member.items())
             parts.append(f'"{key}": {{{",".join(lines)}}}')
         else:
@@ -103,11 +143,14 @@ def main():
         sys.exit(__doc__)
     stale = []
     for name in served.OPERATIONS:
-        file, text = FOLDER / f'{name}.json', formatted(ServiceConverter(name).model()) + '\n'
-        if not file.exists() or file.read_text() != text:
-            stale.append(file.name)
-            if not sys.argv[1:]:
-                file.write_text(text)
+        converter = ServiceConverter(name)
+        model = converter.model()
+        for folder, content in (FOLDER, model), (FOLDER.parents[1] / 'types/shapes', ShapeCollector(converter).shapes(model)):
+            file, text = folder / f'{name}.json', formatted(content) + '\n'
+            if not file.exists() or file.read_text() != text:
+                stale.append(f'{folder.name}/{file.name}')
+                if not sys.argv[1:]:
+                    file.write_text(text)
     if stale and sys.argv[1:]:
         sys.exit(f'These models differ from botocore {botocore.__version__} and served.py: {", ".join(stale)}. Run generate.py.')
 

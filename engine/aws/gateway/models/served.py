@@ -6,6 +6,9 @@ must be refused, needs a row in ../services/unsupported_parameters.cpp.
 
 OVERRIDES changes the members whose path ends with the key. A path is the operation's name followed by wire names, and `[]` stands
 for the items of a list. `only` keeps just the named members of a structure, and `add` adds members. None removes a constraint.
+
+RESPONSE_MEMBERS keeps just the named members of a response's structure, which saves compile time. `name:type` gives a member another
+type than botocore's, or adds it.
 """
 ALL = None
 
@@ -260,4 +263,15 @@ OVERRIDES = {
         'PredefinedMetricSpecification': {**REQUIRED, 'only': 'PredefinedMetricType'},
         'PredefinedMetricType': {'enum': ['KafkaBrokerStorageUtilization']},
     },
+}
+
+RESPONSE_MEMBERS = {
+    'ec2': {},
+    'logs': {},
+
+    'kafka': {},
+    'kafkaconnect': {},
+
+    'firehose': {'DestinationDescription': 'DestinationId S3DestinationDescription ExtendedS3DestinationDescription',
+                 'SourceDescription': 'DirectPutSourceDescription MSKSourceDescription'},
 }
