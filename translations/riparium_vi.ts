@@ -3281,18 +3281,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bảng</translation>
     </message>
     <message>
-        <source>SQL table</source>
-        <translation>Bảng SQL</translation>
-    </message>
-    <message>
-        <source>SQL stream</source>
-        <translation>Stream SQL</translation>
-    </message>
-    <message>
-        <source>SQL query</source>
-        <translation>Truy vấn SQL</translation>
-    </message>
-    <message>
         <source>Topic configuration</source>
         <translation>Cấu hình topic</translation>
     </message>
@@ -3307,14 +3295,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>External cluster</source>
         <translation>Cụm bên ngoài</translation>
-    </message>
-    <message>
-        <source>Subject</source>
-        <translation>Subject</translation>
-    </message>
-    <message>
-        <source>Connector</source>
-        <translation>Connector</translation>
     </message>
 </context>
 <context>
@@ -4690,6 +4670,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Workers</source>
         <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Connector</translation>
     </message>
 </context>
 <context>
@@ -18327,6 +18311,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Download and install</source>
         <translation>Tải về và cài đặt</translation>
+    </message>
+    <message>
+        <source>SQL table</source>
+        <translation>Bảng SQL</translation>
+    </message>
+    <message>
+        <source>SQL stream</source>
+        <translation>Stream SQL</translation>
+    </message>
+    <message>
+        <source>SQL query</source>
+        <translation>Truy vấn SQL</translation>
     </message>
 </context>
 <context>

@@ -23,6 +23,14 @@ enum class PaneArea {
 /// The sidebar's sections, from top to bottom. `account` is for pages whose contents all clusters share.
 enum class PaneSection { cluster, data, pipelines, monitor, inspect, settings, aws, account };
 
+/// Something that a page shows, and that the command palette finds by its name.
+struct PageItem {
+    QString name;
+    QString kind;     ///< Translated, such as "Connector".
+    QStringList path; ///< Its location within the page.
+};
+using PageItemsCallback = std::function<void(const std::vector<PageItem>&)>;
+
 struct PaneInfo {
     QString id;    ///< A stable id such as "topics", stored in settings and locations.
     QString title; ///< The translated title.
@@ -47,6 +55,8 @@ struct PaneInfo {
     bool autoExpands = false;
     /// What the page shows. For an external cluster, the window shows the age of these kinds above the page.
     std::vector<api::DataKind> data = {api::DataKind::metadata};
+    /// Requests the page's items. If there is a response, `done` runs later, while `context` exists.
+    void (*listItems)(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) = nullptr;
 
     bool appliesTo(const ClusterContext& cluster) const {
         return !needs || cluster.bridge().cluster().capabilities.*needs;

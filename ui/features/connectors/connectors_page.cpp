@@ -38,6 +38,20 @@ QString connectorCount(const ClusterContext& cluster) {
     return row.connectors > 0 ? QString::number(row.connectors) : QString();
 }
 
+void listConnectorItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
+    if (!hasConnect(cluster)) return;
+    cluster.bridge().submit(api::ListConnectors{}, context, [done](const api::ResponseBody& response) {
+        const auto* listed = response.get_if<api::ConnectorsResponse>();
+        if (!listed) return;
+        std::vector<PageItem> items;
+        for (const api::ConnectorStatus& it : listed->connectors)
+            items.push_back({qt(it.ref.name),
+                             ConnectorsPage::tr("Connector"),
+                             {u"connectors"_s, qt(it.ref.name), qt(it.ref.group)}});
+        done(items);
+    });
+}
+
 } // namespace
 
 void addConnectorPanes(PaneRegistry& registry) {
@@ -58,7 +72,8 @@ void addConnectorPanes(PaneRegistry& registry) {
                           .count = connectorCount,
                           .section = PaneSection::pipelines,
                           .keywords = u"Kafka Connect, MSK Connect, source, sink, CDC, dead letter queue"_s,
-                          .data = {}});
+                          .data = {},
+                          .listItems = listConnectorItems});
     ActionInfo create{.id = u"connector.create"_s,
                       .title = ConnectorsPage::tr("Create connector…"),
                       .keywords = u"source, sink, SMT"_s};

@@ -1,8 +1,10 @@
 #include "ui/features/schemas/schema_panes.h"
 
+#include "api/commands/schema_commands.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
+#include "ui/core/style/format.h"
 #include "ui/features/schemas/infer_dialog.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_flow.h"
@@ -15,6 +17,22 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+void listSubjectItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
+    if (!schemaReadDisabledReason(cluster).isEmpty()) return;
+    cluster.bridge().submit(api::ListSubjects{}, context, [done](const api::ResponseBody& response) {
+        const auto* listed = response.get_if<api::SubjectsResponse>();
+        if (!listed) return;
+        std::vector<PageItem> items;
+        for (const api::SubjectSummary& it : listed->subjects)
+            items.push_back({qt(it.name), SchemasPage::tr("Subject"), {qt(it.name)}});
+        done(items);
+    });
+}
+
+} // namespace
+
 void addSchemaPanes(PaneRegistry& registry) {
     flowContributors()[u"schemas"_s] = makeSchemaFlow;
     registry.add(PaneInfo{.id = u"schemas"_s,
@@ -25,7 +43,8 @@ void addSchemaPanes(PaneRegistry& registry) {
                           .create = makePage<SchemasPage>,
                           .section = PaneSection::data,
                           .keywords = u"Schema Registry, subjects, Avro, Protobuf, JSON Schema, Glue"_s,
-                          .data = {}});
+                          .data = {},
+                          .listItems = listSubjectItems});
     const auto addButton = [&](const QString& id, const QString& title, const QString& button) {
         ActionInfo action = pageAction(id, title, u"Schema Registry"_s, {u"schemas"_s, {}, button});
         action.disabledReason = [](const ClusterContext* cluster) {

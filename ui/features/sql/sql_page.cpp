@@ -1,5 +1,6 @@
 #include "ui/features/sql/sql_page.h"
 
+#include "features/sql/api/sql_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
@@ -30,6 +31,22 @@ QString sqlSidebarCount(const ClusterContext& cluster) {
     return row.state == SqlState::failed || row.state == SqlState::not_installed ? u"⚠"_s : QString();
 }
 
+void listSqlItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
+    if (cluster.bridge().cluster().features.get<api::SqlRow>().state != api::SqlRow::State::running) return;
+    cluster.bridge().submit(api::DescribeSqlCatalog{}, context, [done](const api::ResponseBody& response) {
+        const auto* listed = response.get_if<api::SqlCatalogResponse>();
+        if (!listed) return;
+        std::vector<PageItem> items;
+        for (const api::SqlSource& it : listed->sources)
+            items.push_back({qt(it.name),
+                             it.table ? SqlPage::tr("SQL table") : SqlPage::tr("SQL stream"),
+                             {u"source"_s, qt(it.name)}});
+        for (const api::SqlQuery& it : listed->queries)
+            items.push_back({qt(it.id), SqlPage::tr("SQL query"), {u"query"_s, qt(it.id)}});
+        done(items);
+    });
+}
+
 } // namespace
 
 void addSqlPanes(PaneRegistry& registry) {
@@ -48,7 +65,8 @@ void addSqlPanes(PaneRegistry& registry) {
                           .count = sqlSidebarCount,
                           .section = PaneSection::pipelines,
                           .keywords = u"ksqlDB, KSQL, Kafka Streams, SELECT, query"_s,
-                          .data = {}});
+                          .data = {},
+                          .listItems = listSqlItems});
     ActionInfo query{.id = u"sql.topic"_s,
                      .title = SqlPage::tr("Query a topic with SQL…"),
                      .keywords = u"CREATE STREAM"_s};

@@ -1,13 +1,8 @@
 #include "ui/shell/palette/command_palette.h"
 
-#include "api/commands/schema_commands.h"
-#include "features/sql/api/sql_commands.h"
-#include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/features/connectors/connector_requests.h"
-#include "ui/features/schemas/registry_access.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/palette/match.h"
 
@@ -112,6 +107,7 @@ void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& clus
                                 .run = show,
                                 .icon = pane->icon,
                                 .keywords = pane->keywords});
+            if (pane->listItems) loadItems(*pane, cluster);
         }
 }
 
@@ -129,16 +125,6 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
         add(key.id, tr("Group"), u"group"_s, u"groups"_s);
-    if (schemaReadDisabledReason(cluster).isEmpty())
-        cluster.bridge().submit(api::ListSubjects{}, this, [this, add](const api::ResponseBody& response) {
-            if (const auto* listed = response.get_if<api::SubjectsResponse>())
-                for (const api::SubjectSummary& it : listed->subjects)
-                    add(it.name, tr("Subject"), u"schemas"_s, u"document"_s);
-            showLoadedEntries();
-        });
-    if (hasConnect(cluster)) loadConnectors(cluster, window);
-    if (cluster.bridge().cluster().features.get<api::SqlRow>().state == api::SqlRow::State::running)
-        loadSqlCatalog(cluster);
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
@@ -146,39 +132,16 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     if (any != topics.end()) loadConfigKeys(cluster, {api::ConfigResource::topic, any->first.name}, window);
 }
 
-void CommandPalette::loadSqlCatalog(ClusterContext& cluster) {
-    const auto add = [this, &cluster](const QString& type, const std::string& name, const QString& kind) {
-        const QStringList path{type, QString::fromStdString(name)};
-        entries_.push_back({.title = path[1],
-                            .kind = kind,
-                            .run = [&cluster, path] { cluster.go(u"sql"_s, path); },
-                            .icon = u"sql"_s});
-    };
-    cluster.bridge().submit(api::DescribeSqlCatalog{}, this, [this, add](const api::ResponseBody& response) {
-        const auto* catalog = response.get_if<api::SqlCatalogResponse>();
-        if (!catalog) return;
-        for (const api::SqlSource& it : catalog->sources)
-            add(u"source"_s, it.name, it.table ? tr("SQL table") : tr("SQL stream"));
-        for (const api::SqlQuery& it : catalog->queries) add(u"query"_s, it.id, tr("SQL query"));
-        showLoadedEntries();
-    });
-}
-
-void CommandPalette::loadConnectors(ClusterContext& cluster, QWidget* window) {
-    const auto add = [this, &cluster, window](const api::ConnectorRef& ref) {
-        const QString name = QString::fromStdString(ref.name);
-        const PageTarget target{
-            u"connectors"_s, {u"connectors"_s, name, QString::fromStdString(ref.group)}, {}};
-        entries_.push_back({.title = name,
-                            .kind = tr("Connector"),
-                            .run = [&cluster, window, target] { openTarget(cluster, window, target); },
-                            .icon = u"plug"_s});
-    };
-    cluster.bridge().submit(api::ListConnectors{}, this, [this, add](const api::ResponseBody& response) {
-        if (const auto* listed = response.get_if<api::ConnectorsResponse>())
-            for (const api::ConnectorStatus& it : listed->connectors) add(it.ref);
-        showLoadedEntries();
-    });
+void CommandPalette::loadItems(const PaneInfo& pane, ClusterContext& cluster) {
+    pane.listItems(cluster, this,
+                   [this, &cluster, page = pane.id, icon = pane.icon](const std::vector<PageItem>& items) {
+                       for (const PageItem& item : items)
+                           entries_.push_back({.title = item.name,
+                                               .kind = item.kind,
+                                               .run = [&cluster, page, item] { cluster.go(page, item.path); },
+                                               .icon = icon});
+                       showLoadedEntries();
+                   });
 }
 
 void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigResource& resource,

@@ -39,8 +39,7 @@ private:
     };
     void addPanes(const PaneRegistry& registry, ClusterContext& cluster, QWidget* window);
     void addResources(ClusterContext& cluster, QWidget* window);
-    void loadConnectors(ClusterContext& cluster, QWidget* window);
-    void loadSqlCatalog(ClusterContext& cluster);
+    void loadItems(const PaneInfo& pane, ClusterContext& cluster);
     void addActionEntry(const ActionInfo& action, ClusterContext* cluster, QWidget* window);
     void showLoadedEntries();
     /// Requests the keys of `resource` and adds them when the response arrives.
