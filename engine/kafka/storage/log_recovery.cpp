@@ -161,8 +161,10 @@ Result<> Log::recover(bool clean, bool epochs_known) {
             std::min(untrusted_from_.value_or(segments_[i]->base_offset()), segments_[i]->base_offset());
         const auto whole = scan(*segments_[i], last);
         if (!whole) return whole.error();
-        const bool joined = last || may_follow(log_end_offset_, segments_[i + 1]->base_offset());
-        if (*whole && joined) continue;
+        const Offset next = last ? log_end_offset_ : segments_[i + 1]->base_offset();
+        const bool lost_tail =
+            next > std::max(log_end_offset_, recovery_point_) && disk_.exists(folder_ / contiguous_file);
+        if (*whole && !lost_tail && may_follow(log_end_offset_, next)) continue;
         if (auto dropped = drop_segments_from(i + 1); !dropped) return dropped;
         break;
     }

@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/log.h"
+#include "kafka/storage/compaction/compaction_output.h"
 
 #include <algorithm>
 
@@ -121,6 +122,17 @@ Result<DiskWork> Log::delete_segments(std::size_t first, std::size_t count) {
     return deletion_job(disk_, std::move(marked));
 }
 
+namespace {
+
+/// Whether no batch of the segment ends just before `offset`. In doubt, it returns true.
+bool follows_gap(Segment& segment, Offset offset, const LogConfig& config) {
+    if (offset == segment.base_offset()) return false;
+    const auto before = segment.find(offset - 1, config);
+    return !before || !*before || Offset((*before)->header.next_offset()) != offset;
+}
+
+} // namespace
+
 Result<> Log::truncate_to(Offset offset) {
     RIPARIUM_ASSERT(staged_.empty(), "truncation happens between turns");
     if (offset >= log_end_offset_) {
@@ -139,6 +151,9 @@ Result<> Log::truncate_to(Offset offset) {
     Segment& segment = active();
     const auto place = segment.find(offset, config_);
     if (!place) return place.error();
+    const Offset end = *place ? std::min(offset, Offset((*place)->header.base_offset)) : offset;
+    if (has_gaps_ && follows_gap(segment, end, config_))
+        if (auto removed = disk_.remove(folder_ / contiguous_file); !removed) return fail(removed.error());
     ++truncations_;
     if (cache_) cache_->clear();
     if (*place) {
@@ -146,11 +161,8 @@ Result<> Log::truncate_to(Offset offset) {
         if (auto cut = segment.truncate((*place)->position); !cut) return fail(cut.error());
         segment.forget_index();
         if (const auto rebuilt = segment.index(config_); !rebuilt) return rebuilt.error();
-        log_end_offset_ = std::min(offset, Offset((*place)->header.base_offset)); // it may lie in a gap
-    } else {
-        log_end_offset_ = offset;
     }
-    next_offset_ = log_end_offset_;
+    next_offset_ = log_end_offset_ = end;
     recovery_point_ = std::min(recovery_point_, log_end_offset_);
     cleaned_to_ = std::min(cleaned_to_, log_end_offset_);
     log_start_offset_ = std::min(log_start_offset_, log_end_offset_);

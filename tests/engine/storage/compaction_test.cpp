@@ -329,6 +329,29 @@ private slots:
         QCOMPARE(contents(*log).begin()->first, gap);
     }
 
+    void recovery_ends_a_compacted_log_where_a_closed_segment_lost_its_tail() {
+        auto log = log_with_records(60, 7);
+        QVERIFY(fixture_->compact(*log).has_value());
+        roll_segment(*log);
+        QVERIFY(log->truncate_to(Offset(61)).has_value());
+        put(*log, {{"after the truncation", "value"}});
+        log.reset();
+        fixture_->disk.put(fixture_->segment(60), {});
+        QCOMPARE(fixture_->open()->log_end_offset(), Offset(60));
+    }
+
+    void recovery_keeps_a_segment_that_starts_where_a_truncation_ended_in_a_gap() {
+        auto log = fixture_->open();
+        for (const char* key : {"a", "b", "b", "b"}) put(*log, {{key, "value"}});
+        roll_segment(*log);
+        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(log->truncate_to(Offset(2)).has_value());
+        roll_segment(*log);
+        log.reset();
+        for (int restarts = 0; restarts < 2; ++restarts)
+            QCOMPARE(fixture_->open()->log_end_offset(), Offset(4));
+    }
+
     void a_corrupt_batch_fails_compaction_and_leaves_the_segment_unchanged() {
         auto log = log_with_records(60, 7);
         auto bytes = fixture_->disk.content(fixture_->segment(0));

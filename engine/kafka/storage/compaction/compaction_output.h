@@ -17,6 +17,10 @@ namespace storage {
 /// A marker file in a log's folder, meaning that offset gaps are valid. Specific to Riparium; Kafka does not
 /// check for gaps and ignores it.
 inline constexpr const char* gaps_file = "offset-gaps";
+/// A second marker, meaning that all gaps are inside segments, so that one between two segments is a loss.
+/// Compaction keeps each segment's last batch. Only a truncation into a gap breaks this, and removes the
+/// file.
+inline constexpr const char* contiguous_file = "contiguous-segments";
 
 class CleanedFile {
 public:

@@ -98,9 +98,10 @@ Result<DiskWork> Log::swap_in(const CleanedSegment& cleaned) {
 /// Writes the marker file before the first offset gap, so that recovery does not treat the gap as data loss.
 Result<> Log::write_gaps_marker() {
     if (has_gaps_) return {};
-    const fs::path path = folder_ / gaps_file;
-    if (auto written = write_new_file(disk_, path, {}); !written) return written;
-    add_unsynced_file(path);
+    for (const fs::path& path : {folder_ / contiguous_file, folder_ / gaps_file}) {
+        if (auto written = write_new_file(disk_, path, {}); !written) return written;
+        add_unsynced_file(path);
+    }
     has_gaps_ = true;
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "kafka/metadata/topic_names.h"
+#include "kafka/storage/compaction/compaction_output.h"
 #include "kafka/storage/tiered/tier_checkpoint.h"
 #include "session/local/tiered/offline_logs.h"
 #include "session/local/tiered/offline_store.h"
@@ -159,6 +160,8 @@ Result<> RemoteRestore::commit(const Replica& replica) {
     for (const auto& entry : log.epochs()) epochs.assign(entry.epoch, entry.start);
     auto done = storage::replace_file(disk_, folder / "leader-epoch-checkpoint",
                                       base::as_bytes(epochs.encode()), true);
+    // The downloaded segments come from several leaders, so one may end in a gap.
+    if (done) done = disk_.remove(folder / storage::contiguous_file);
     if (done) done = disk_.sync_all(folder);
     if (done) done = logs_.raise_checkpoint(log, storage::log_start_checkpoint, replica.start);
     if (done && is_current)
