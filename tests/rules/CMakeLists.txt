@@ -11,3 +11,5 @@ set_tests_properties(rules/format PROPERTIES LABELS rules TIMEOUT 900 SKIP_RETUR
 # Takes about an hour on two cores, so it runs only with `tests/run -L alone`.
 add_test(NAME rules/alone COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")
 set_tests_properties(rules/alone PROPERTIES LABELS alone TIMEOUT 10800 RUN_SERIAL ON)
+add_test(NAME rules/tidy COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tidy.py" "${CMAKE_BINARY_DIR}")
+set_tests_properties(rules/tidy PROPERTIES LABELS slow TIMEOUT 10800 RUN_SERIAL ON SKIP_RETURN_CODE 77)

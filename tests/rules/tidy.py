@@ -1,0 +1,47 @@
+#!/usr/bin/env python3
+"""Usage: tidy.py BUILD [WORD ...]. Runs clang-tidy on the product's unity batches, or on those whose path has one of the words."""
+import concurrent.futures
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(ROOT / 'tests/interop'))
+import registries
+
+
+def clang_flags(command):
+    """Keeps the definitions and include paths. Clang cannot use GCC's warnings and precompiled headers."""
+    words = shlex.split(command)
+    return [word for before, word in zip(words, words[1:], strict=False)
+            if word.startswith(('-D', '-I', '-isystem', '-std', '-fPIC')) or before == '-isystem']
+
+
+def main(build, words):
+    try:
+        tidy = registries.toolchain('clang-tidy') / 'clang_tidy/data/bin/clang-tidy'
+    except registries.Unreachable as error:
+        registries.skip_or_fail(error)
+
+    def check(entry):
+        return subprocess.run([tidy, '--quiet', f'--config-file={ROOT}/.clang-tidy', entry['file'], '--', '-w', *clang_flags(entry['command'])],
+                              capture_output=True, text=True, check=False)
+    entries = [entry for entry in json.loads((build / 'compile_commands.json').read_text())
+               if ' -o tests/' not in entry['command'] and not any(part in entry['file'] for part in ('cmake_pch', '_autogen', 'qrc_'))
+               and any(word in entry['file'] for word in words or [''])]
+    failures = 0
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        for done in pool.map(check, entries):
+            if done.returncode:
+                failures += 1
+                print(done.stdout or done.stderr, flush=True)
+    print(f'{failures} of {len(entries)} batches have findings')
+    return failures > 0 or not entries
+
+
+if __name__ == '__main__':
+    sys.exit(main(pathlib.Path(sys.argv[1]), sys.argv[2:]) if sys.argv[1:] else __doc__)
