@@ -104,7 +104,7 @@ class ClientCommands:
         self.assertRegex(self.ctl('quota', 'list'), r'(?m)^all other users, client billing  producer_byte_rate +10000000$')
         self.ctl('quota', 'unset', '--client', 'billing', '--user', '', 'producer_byte_rate')
         self.assertEqual(json.loads(self.ctl('quota', 'list', '--json')),
-                         [{'who': {'client-id': 'billing', 'user': None}, 'limits': {'consumer_byte_rate': 5000}}])
+                         [{'entity': {'client-id': 'billing', 'user': None}, 'limits': {'consumer_byte_rate': 5000}}])
         self.ctl('quota', 'unset', '--client', 'billing', '--user', '', 'consumer_byte_rate')
         self.assertIn('requires an entity', self.ctl('quota', 'set', 'producer_byte_rate=1', code=2))
         self.assertIn('nonsense', self.ctl('quota', 'set', '--user', 'x', 'nonsense=1', code=1))

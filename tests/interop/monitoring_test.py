@@ -109,7 +109,7 @@ class Monitoring(unittest.TestCase):
         self.ctl('rule', 'add', '--api', 'Produce', '--delay', '10min')
         responses = queue.Queue()
         threading.Thread(target=lambda: responses.put(produce(self.connection, batch_of(1, 1), b'held')), daemon=True).start()
-        until(lambda: json_lines(self.data_dir, 'rule', 'list')[0][0]['struck'], 'it is held')
+        until(lambda: json_lines(self.data_dir, 'rule', 'list')[0][0]['triggered'], 'it is held')
         self.ctl('heal')
         self.assertEqual(responses.get(timeout=TIMEOUT), [0])
 
@@ -121,7 +121,7 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(produce(self.connection, batch, b'spared'), [0])
         self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
         self.assertEqual(len(self.ctl('consume', 'struck').splitlines()), 4)
-        self.assertEqual([(entry['matched'], entry['struck']) for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [(6, 2), (0, 0)])
+        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [(6, 2), (0, 0)])
         self.assertIn('NOT_ENOUGH_REPLICAS, every 3', self.ctl('status'))
         self.ctl('rule', 'remove', rule)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(3)], [[0]] * 3)
@@ -139,7 +139,7 @@ class Monitoring(unittest.TestCase):
         self.addCleanup(consumer.close)
         self.assertEqual(next(consumer).value, b'x')
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
-        self.assertEqual([entry['struck'] for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [1] * 5)
+        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [1] * 5)
 
     def test_opening_the_metrics_reports_a_port_in_use(self):
         self.addCleanup(self.ctl, 'metrics', 'close')

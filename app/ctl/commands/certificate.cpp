@@ -72,9 +72,12 @@ int issue_and_print(const Invocation& call, local::Secrets& secrets, const api::
 }
 
 boost::json::object certificate_json(const crypto::CertificateInfo& info, bool revoked) {
-    boost::json::object row{{"subject", info.subject},       {"issuer", info.issuer},
-                            {"serial", info.serial},         {"from_ms", info.period.from},
-                            {"until_ms", info.period.until}, {"revoked", revoked}};
+    boost::json::object row{{"subject", info.subject},
+                            {"issuer", info.issuer},
+                            {"serial", info.serial},
+                            {"not_before_ms", info.period.from},
+                            {"not_after_ms", info.period.until},
+                            {"revoked", revoked}};
     if (!info.names.empty()) row["names"] = boost::json::value_from(info.names);
     return row;
 }

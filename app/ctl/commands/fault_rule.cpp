@@ -54,7 +54,7 @@ int rule_list(const Invocation& call) {
         all.push_back({{"id", it.key.id},
                        {"rule", capture::describe_rule(it.rule)},
                        {"matched", it.matched},
-                       {"struck", it.triggered}});
+                       {"triggered", it.triggered}});
         table.row({std::to_string(it.key.id), capture::describe_rule(it.rule), std::to_string(it.matched),
                    std::to_string(it.triggered)});
     }

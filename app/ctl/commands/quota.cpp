@@ -64,7 +64,7 @@ int quota_list(const Invocation& call) {
             limits[key] = value;
             table.row({quota_entity_label(quota.owner), key, fmt::format("{}", value)});
         }
-        all.push_back({{"who", std::move(owner)}, {"limits", std::move(limits)}});
+        all.push_back({{"entity", std::move(owner)}, {"limits", std::move(limits)}});
     }
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no quotas. Create one with 'ripariumctl quota set'.\n"
