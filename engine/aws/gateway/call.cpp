@@ -183,8 +183,8 @@ std::string encode_blob(std::string_view bytes) {
     return base::to_base64(base::as_bytes(bytes));
 }
 
-std::string decode_blob(const Call& call, std::string_view parameter) {
-    const auto bytes = base::from_base64(call.text(parameter));
+std::string decode_blob(const Call& call, std::string_view parameter, std::string_view base64) {
+    const auto bytes = base::from_base64(base64);
     if (!bytes)
         throw ApiError{400, std::string(call.service->invalid), fmt::format("{} must be base64.", parameter),
                        std::string(parameter)};

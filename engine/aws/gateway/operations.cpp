@@ -42,6 +42,10 @@ JsonObject volumes_of(const msk::Provisioned& provisioned) {
 
 } // namespace
 
+aws::Timestamp stored_time(const std::string& text) {
+    return iam::parse_timestamp(text).value_or(0);
+}
+
 Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_found) {
     if (Cluster* cluster = find_in(call.store().msk.clusters, arn)) return *cluster;
     const std::vector<std::string> parts = base::split(arn, ':');
@@ -59,9 +63,9 @@ Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_f
     throw_bad_request("clusterArn", message);
 }
 
-Cluster& cluster_of(const Call& call, bool has_not_found) {
-    Cluster& cluster = cluster_by_arn(call, call.text("clusterArn"), has_not_found);
-    if (!cluster.adopted && !call.is_in_region(call.text("clusterArn")))
+Cluster& cluster_of(const Call& call, const std::string& arn, bool has_not_found) {
+    Cluster& cluster = cluster_by_arn(call, arn, has_not_found);
+    if (!cluster.adopted && !call.is_in_region(arn))
         throw_bad_request("clusterArn",
                           fmt::format("The cluster is not in {}, the region of this request.", call.region));
     return cluster;
@@ -177,9 +181,7 @@ void end_operation(Cluster& cluster, const std::string& failure, base::Timestamp
     info.current_version = 'K' + random_id(13);
 }
 
-Change storage_change(const msk::Provisioned& provisioned, std::int64_t gib) {
-    msk::Provisioned wanted = provisioned;
-    wanted.volume_gib = gib;
+Change storage_change(const msk::Provisioned& provisioned, const msk::Provisioned& wanted) {
     return {OperationType::update_broker_storage,
             "UPDATE_STORAGE",
             {.minutes = 5, .wanted = wanted, .storage = true},
@@ -214,7 +216,9 @@ void scale_storage(AwsGateway& gateway) {
         };
         if (larger <= size || std::ranges::none_of(reconciler->rows().brokers, is_full)) continue;
         cluster->storage_grown_at = gateway.now();
-        begin_operation(*cluster, storage_change(*info.provisioned, larger), random_uuid(), gateway.now());
+        msk::Provisioned wanted = *info.provisioned;
+        wanted.volume_gib = larger;
+        begin_operation(*cluster, storage_change(*info.provisioned, wanted), random_uuid(), gateway.now());
         gateway.save_progress();
     }
 }
@@ -253,6 +257,15 @@ void check_kafka_version(const Call& call, const std::string& parameter, const s
                         version));
     call.add_note(
         fmt::format("Amazon MSK no longer offers Kafka {}. AWS would reject this request.", version));
+}
+
+void check_current_version(std::string_view resource, const aws::Member<std::string>& given,
+                           const std::string& current) {
+    if (given.value_or(current) == current) return;
+    throw_bad_request(
+        "currentVersion",
+        fmt::format("The version of the {} isn't current. Check the current version and try again.",
+                    resource));
 }
 
 void check_tags(const msk::Tags& tags) {

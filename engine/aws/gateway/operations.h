@@ -5,10 +5,28 @@
 #include "aws/gateway/call.h"
 #include "aws/gateway/store/account_store.h"
 
+namespace aws::kafka {
+struct CreateClusterV2;
+struct CreateConfiguration;
+} // namespace aws::kafka
+
 namespace gateway {
 
-/// Looks up the call's clusterArn. Throws NotFoundException if `has_not_found`, else BadRequestException.
-Cluster& cluster_of(const Call& call, bool has_not_found = true);
+/// Converts an ISO 8601 time of the store. A damaged one becomes the epoch.
+aws::Timestamp stored_time(const std::string& text);
+
+/// Converts a struct of the store whose JSON has AWS's names. Drops the members that `Structure` lacks.
+template <class Structure>
+Structure from_store(const auto& stored) {
+    Structure structure;
+    const auto read_time = [](const Json& time) { return std::optional(aws::read_time(time).value_or(0)); };
+    if (const auto read = base::read_json(to_json(stored), structure, {}, read_time); !read)
+        throw ApiError{500, "InternalServerErrorException", read.error().detail, {}};
+    return structure;
+}
+
+/// Looks in the caller's region. Throws NotFoundException if `has_not_found`, else BadRequestException.
+Cluster& cluster_of(const Call& call, const std::string& arn, bool has_not_found = true);
 Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_found = true);
 /// Returns the cluster's `info` with its live state and any changes made outside the API.
 msk::ClusterInfo live_cluster_info(AwsGateway& gateway, const Cluster& cluster);
@@ -30,7 +48,7 @@ bool advance_operation(Cluster& cluster);
 /// Finishes the current operation or the creation. An empty `failure` means success.
 void end_operation(Cluster& cluster, const std::string& failure, base::TimestampMs now);
 
-Change storage_change(const msk::Provisioned& provisioned, std::int64_t gib);
+Change storage_change(const msk::Provisioned& provisioned, const msk::Provisioned& wanted);
 /// Whether the six-hour storage cooldown has passed or is disabled.
 bool storage_cooldown_elapsed(const AccountSettings& settings, const Cluster& cluster, base::TimestampMs now);
 /// Starts the storage increases that Application Auto Scaling policies require.
@@ -65,11 +83,14 @@ std::string key_arn(const Call& call, const std::string& id);
 std::string log_group_name(const std::string& id);
 
 /// Implements CreateClusterV2 and returns the new entry.
-Cluster& create_cluster(Call& call, const JsonObject& request);
-/// Implements CreateConfiguration and returns the ARN.
-std::string create_configuration(const Call& call, const std::string& name, const std::string& properties);
+Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in);
+/// Implements CreateConfiguration and returns the new entry.
+Configuration& create_configuration(const Call& call, const aws::kafka::CreateConfiguration& in);
 /// Adds a cluster with a name, an ARN and an empty description, which the caller fills in.
 Cluster& add_cluster_entry(const Call& call, const std::string& name, msk::ClusterType type);
+/// Throws unless a request's currentVersion is absent or `current`. `resource` is a noun for the message.
+void check_current_version(std::string_view resource, const aws::Member<std::string>& given,
+                           const std::string& current);
 /// Throws if the tags exceed AWS's limits.
 void check_tags(const msk::Tags& tags);
 /// Throws unless `name` is valid for a cluster, configuration or replicator.

@@ -113,6 +113,8 @@ private:
             JsonObject object;
             for (const auto& entry : value) object[entry.first] = encode(entry.second, write_time);
             return object;
+        } else if constexpr (requires { value.has_value(); }) { // An optional item of a vector.
+            return value ? encode(*value, write_time) : Json();
         } else if constexpr (requires { typename T::value_type; }) {
             JsonArray array;
             for (const auto& item : value) array.push_back(encode(item, write_time));
@@ -138,6 +140,7 @@ private:
 
     template <class T>
     static void decode(const Json& json, std::optional<T>& value, const Location& at) {
+        if (json.is_null()) return;
         if (!value) value = T();
         decode(json, *value, at);
     }

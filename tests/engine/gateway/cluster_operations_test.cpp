@@ -15,7 +15,9 @@ gateway::Cluster active_cluster() {
 }
 
 std::string begin_growth(gateway::Cluster& cluster) {
-    gateway::Change change = gateway::storage_change(*cluster.info.provisioned, 20);
+    msk::Provisioned wanted = *cluster.info.provisioned;
+    wanted.volume_gib = 20;
+    gateway::Change change = gateway::storage_change(*cluster.info.provisioned, wanted);
     change.work.settings = msk::Properties{{"num.partitions", "3"}};
     return gateway::begin_operation(cluster, std::move(change), "request", 1000);
 }

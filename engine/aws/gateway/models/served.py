@@ -269,8 +269,14 @@ RESPONSE_MEMBERS = {
     'ec2': {},
     'logs': {},
 
-    'kafka': {},
-    'kafkaconnect': {},
+    'kafka': {
+        'BrokerNodeInfo': 'attachedENIId brokerId:long clientSubnet clientVpcIpAddress currentBrokerSoftwareInfo endpoints',
+        'ClusterOperationInfo': 'creationTime errorInfo operationArn operationState operationSteps operationType',
+        'ClusterOperationV2': 'clusterArn clusterType startTime endTime errorInfo operationArn operationState operationType provisioned',
+        'ClusterOperationV2Provisioned': 'operationSteps sourceClusterInfo:document targetClusterInfo:document',
+        'KafkaClusterDescription': 'amazonMskCluster kafkaClusterAlias vpcConfig',
+        'KafkaClusterSummary': 'amazonMskCluster kafkaClusterAlias',
+        'NodeInfo': 'addedToClusterTime brokerNodeInfo controllerNodeInfo instanceType nodeARN nodeType'},
 
     'firehose': {'DestinationDescription': 'DestinationId S3DestinationDescription ExtendedS3DestinationDescription',
                  'SourceDescription': 'DirectPutSourceDescription MSKSourceDescription'},

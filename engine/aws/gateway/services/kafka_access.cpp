@@ -3,6 +3,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/msk/description.h"
+#include "aws/types/kafka.h"
 #include "kafka/iam/times.h"
 
 #include <algorithm>
@@ -39,153 +40,148 @@ std::string secret_error(const Call& call, const std::string& arn,
     return associated.size() < 1000 ? "" : "A cluster can have at most 1000 users.";
 }
 
-template <bool associate>
-JsonObject batch_update_scram_secrets(Call& call) {
-    Cluster& cluster = cluster_of(call);
+template <class Request>
+typename Request::Response batch_update_scram_secrets(Call& call, const Request& in) {
+    constexpr bool associate = std::is_same_v<Request, aws::kafka::BatchAssociateScramSecret>;
+    Cluster& cluster = cluster_of(call, in.cluster_arn);
     running_reconciler(call, cluster);
     const auto provisioned = live_cluster_info(call.gateway, cluster).provisioned;
-    const auto secret_arns = texts_at(call.in, "secretArnList");
-    if (secret_arns.empty() || secret_arns.size() > 10)
+    if (in.secret_arn_list.empty() || in.secret_arn_list.size() > 10)
         throw_bad_request("secretArnList", "Specify 1 to 10 secrets.");
     if (associate && !(provisioned && msk::listeners_of(*provisioned).scram))
         throw_bad_request("clusterArn", "SASL/SCRAM is not turned on for this cluster.");
     if (associate) check_partitions(call, cluster, provisioned->instance_type);
     std::vector<std::string>& secrets = cluster.secret_arns;
-    JsonArray unprocessed;
-    for (const std::string& arn : secret_arns) {
+    std::vector<aws::kafka::UnprocessedScramSecret> unprocessed;
+    for (const std::string& arn : in.secret_arn_list) {
         const std::string problem = associate ? secret_error(call, arn, secrets)
                                     : std::erase(secrets, arn) > 0
                                         ? ""
                                         : "The provided secret is not associated with this cluster.";
         if (!problem.empty())
             unprocessed.push_back(
-                JsonObject{{"secretArn", arn}, {"errorCode", "InvalidSecretArn"}, {"errorMessage", problem}});
+                {.error_code = "InvalidSecretArn", .error_message = problem, .secret_arn = arn});
         else if (associate)
             secrets.push_back(arn);
     }
-    return {{"clusterArn", call.text("clusterArn")}, {"unprocessedScramSecrets", unprocessed}};
+    return {.cluster_arn = in.cluster_arn, .unprocessed_scram_secrets = unprocessed};
 }
 
-JsonObject put_cluster_policy(Call& call) {
-    Cluster& cluster = cluster_of(call, false);
-    if (call.text("currentVersion") != cluster.policy_version)
-        throw_bad_request(
-            "currentVersion",
-            "The version of the cluster policy isn't current. Check the current version and try again.");
-    if (const auto policy = iam::Policy::parse(call.text("policy"), iam::Policy::Kind::resource); !policy)
+JsonObject list_scram_secrets(Call& call, const aws::kafka::ListScramSecrets& in) {
+    return call.page(aws::kafka::ListScramSecrets::Response{
+        .secret_arn_list = cluster_of(call, in.cluster_arn).secret_arns});
+}
+
+aws::kafka::PutClusterPolicy::Response put_cluster_policy(Call& call,
+                                                          const aws::kafka::PutClusterPolicy& in) {
+    Cluster& cluster = cluster_of(call, in.cluster_arn, false);
+    check_current_version("cluster policy", *in.current_version, cluster.policy_version);
+    if (const auto policy = iam::Policy::parse(in.policy, iam::Policy::Kind::resource); !policy)
         throw_bad_request("policy", policy.error().detail);
-    cluster.policy = call.text("policy");
+    cluster.policy = in.policy;
     cluster.policy_version = 'K' + random_id(13);
-    return {{"currentVersion", cluster.policy_version}};
+    return {.current_version = cluster.policy_version};
 }
 
-JsonObject get_cluster_policy(Call& call) {
-    const Cluster& cluster = cluster_of(call);
+aws::kafka::GetClusterPolicy::Response get_cluster_policy(Call& call,
+                                                          const aws::kafka::GetClusterPolicy& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn);
     if (cluster.policy.empty()) throw_not_found("clusterArn", "The cluster has no policy.");
-    return {{"currentVersion", cluster.policy_version}, {"policy", cluster.policy}};
+    return {.current_version = cluster.policy_version, .policy = cluster.policy};
 }
 
-JsonObject delete_cluster_policy(Call& call) {
-    get_cluster_policy(call);
-    Cluster& cluster = cluster_of(call);
+void delete_cluster_policy(Call& call, const aws::kafka::DeleteClusterPolicy& in) {
+    get_cluster_policy(call, {in.cluster_arn});
+    Cluster& cluster = cluster_of(call, in.cluster_arn);
     cluster.policy.clear();
     cluster.policy_version.clear();
-    return {};
 }
 
 // There are no VPCs locally, so connections are only stored and listed.
 
-const VpcConnection& connection_of(const Call& call) {
-    const VpcConnection* found = find_in(call.store().msk.connections, call.text("arn"));
+const VpcConnection& connection_of(const Call& call, const std::string& arn) {
+    const VpcConnection* found = find_in(call.store().msk.connections, arn);
     if (!found) throw_not_found("arn", "The VPC connection does not exist.");
     return *found;
 }
 
-JsonObject create_connection(Call& call) {
-    const std::string name = cluster_by_arn(call, call.text("targetClusterArn"), false).info.name;
+aws::kafka::CreateVpcConnection::Response create_connection(Call& call,
+                                                            const aws::kafka::CreateVpcConnection& in) {
+    const std::string name = cluster_by_arn(call, in.target_cluster_arn, false).info.name;
     VpcConnection connection;
     call.read(connection);
-    call.read("clientSubnets", connection.subnets);
+    connection.subnets = in.client_subnets;
     check_tags(connection.tags);
     resolve_network(call, connection.subnets, connection.security_groups);
     connection.arn =
         call.arn("kafka", fmt::format("vpc-connection/{}/{}/{}-1", iam::account_id, name, random_uuid()));
     connection.creation_time = iam::iso_time(call.now);
     call.store().msk.connections[connection.arn] = connection;
-    JsonObject out = only(call.in, {"authentication", "vpcId", "clientSubnets", "securityGroups", "tags"});
-    base::merge(out, {{"vpcConnectionArn", connection.arn},
-                      {"creationTime", connection.creation_time},
-                      {"state", "CREATING"}});
-    return out;
+    return {.vpc_connection_arn = connection.arn,
+            .state = "CREATING",
+            .authentication = in.authentication,
+            .vpc_id = in.vpc_id,
+            .client_subnets = in.client_subnets,
+            .security_groups = in.security_groups,
+            .creation_time = call.now,
+            .tags = in.tags};
 }
 
-JsonObject delete_connection(Call& call) {
-    connection_of(call);
-    call.store().msk.connections.erase(call.text("arn"));
-    return {{"vpcConnectionArn", call.text("arn")}, {"state", "DELETING"}};
+JsonObject describe_connection(Call& call, const aws::kafka::DescribeVpcConnection& in) {
+    return to_json(connection_of(call, in.arn));
 }
 
-JsonObject reject_connection(Call& call) {
-    const Cluster& cluster = cluster_of(call, false);
-    VpcConnection* connection = find_in(call.store().msk.connections, call.text("vpcConnectionArn"));
+aws::kafka::DeleteVpcConnection::Response delete_connection(Call& call,
+                                                            const aws::kafka::DeleteVpcConnection& in) {
+    connection_of(call, in.arn);
+    call.store().msk.connections.erase(in.arn);
+    return {.vpc_connection_arn = in.arn, .state = "DELETING"};
+}
+
+void reject_connection(Call& call, const aws::kafka::RejectClientVpcConnection& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn, false);
+    VpcConnection* connection = find_in(call.store().msk.connections, in.vpc_connection_arn);
     if (!connection || connection->cluster_arn != cluster.info.arn)
         throw_bad_request("vpcConnectionArn", "The cluster has no such VPC connection.");
     connection->state = VpcConnectionState::rejected;
-    return {};
 }
 
-JsonObject list_connections(Call& call) {
-    JsonArray all;
+JsonObject list_connections(Call& call, const aws::kafka::ListVpcConnections&) {
+    std::vector<aws::kafka::VpcConnection> all;
     for (const auto& [arn, connection] : call.store().msk.connections)
-        all.push_back(only(to_json(connection), {"vpcConnectionArn", "targetClusterArn", "creationTime",
-                                                 "authentication", "vpcId", "state"}));
-    return call.page("vpcConnections", all);
+        all.push_back(from_store<aws::kafka::VpcConnection>(connection));
+    return call.page(aws::kafka::ListVpcConnections::Response{.vpc_connections = all});
 }
 
-JsonObject list_client_connections(Call& call) {
-    const Cluster& cluster = cluster_of(call, false);
-    JsonArray all;
+JsonObject list_client_connections(Call& call, const aws::kafka::ListClientVpcConnections& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn, false);
+    std::vector<aws::kafka::ClientVpcConnection> all;
     for (const auto& [arn, connection] : call.store().msk.connections)
         if (connection.cluster_arn == cluster.info.arn)
-            all.push_back(JsonObject{{"vpcConnectionArn", arn},
-                                     {"creationTime", connection.creation_time},
-                                     {"authentication", connection.authentication},
-                                     {"state", base::enum_name(connection.state)},
-                                     {"owner", iam::account_id}});
-    return call.page("clientVpcConnections", all);
+            all.emplace_back(from_store<aws::kafka::ClientVpcConnection>(connection)).owner = iam::account_id;
+    return call.page(aws::kafka::ListClientVpcConnections::Response{.client_vpc_connections = all});
 }
 
 } // namespace
 
 std::vector<Operation> access_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource connection{Resource::Type::arn, "arn"};
     return {
-        {"BatchAssociateScramSecret", rest_json, writes,
-         needs("kafka:BatchAssociateScramSecret", cluster_resource), batch_update_scram_secrets<true>},
-        {"BatchDisassociateScramSecret", rest_json, writes,
-         needs("kafka:BatchDisassociateScramSecret", cluster_resource), batch_update_scram_secrets<false>},
-        {"ListScramSecrets", rest_json, reads, needs("kafka:ListScramSecrets", cluster_resource),
-         [](Call& call) { return call.page("secretArnList", base::array_of(cluster_of(call).secret_arns)); }},
-        {"PutClusterPolicy", rest_json, writes, needs_on_cluster_policy("kafka:PutClusterPolicy"),
-         put_cluster_policy},
-        {"GetClusterPolicy", rest_json, reads, needs_on_cluster_policy("kafka:GetClusterPolicy"),
-         get_cluster_policy},
-        {"DeleteClusterPolicy", rest_json, writes, needs_on_cluster_policy("kafka:DeleteClusterPolicy"),
-         delete_cluster_policy},
-        {"CreateVpcConnection", rest_json, writes, needs("kafka:CreateVpcConnection", any_resource),
-         create_connection},
-        {"DescribeVpcConnection", rest_json, reads, needs("kafka:DescribeVpcConnection", connection),
-         [](Call& call) { return to_json(connection_of(call)); }},
-        {"DeleteVpcConnection", rest_json, writes, needs("kafka:DeleteVpcConnection", connection),
-         delete_connection},
-        {"ListVpcConnections", rest_json, reads, needs("kafka:ListVpcConnections", any_resource),
-         list_connections},
-        {"ListClientVpcConnections", rest_json, reads,
-         needs("kafka:ListClientVpcConnections", cluster_resource), list_client_connections},
-        {"RejectClientVpcConnection", rest_json, writes,
-         needs("kafka:RejectClientVpcConnection", cluster_resource), reject_connection},
+        {writes, needs("kafka:BatchAssociateScramSecret", cluster_resource),
+         batch_update_scram_secrets<aws::kafka::BatchAssociateScramSecret>},
+        {writes, needs("kafka:BatchDisassociateScramSecret", cluster_resource),
+         batch_update_scram_secrets<aws::kafka::BatchDisassociateScramSecret>},
+        {reads, needs("kafka:ListScramSecrets", cluster_resource), list_scram_secrets},
+        {writes, needs_on_cluster_policy("kafka:PutClusterPolicy"), put_cluster_policy},
+        {reads, needs_on_cluster_policy("kafka:GetClusterPolicy"), get_cluster_policy},
+        {writes, needs_on_cluster_policy("kafka:DeleteClusterPolicy"), delete_cluster_policy},
+        {writes, needs("kafka:CreateVpcConnection", any_resource), create_connection},
+        {reads, needs("kafka:DescribeVpcConnection", connection), describe_connection},
+        {writes, needs("kafka:DeleteVpcConnection", connection), delete_connection},
+        {reads, needs("kafka:ListVpcConnections", any_resource), list_connections},
+        {reads, needs("kafka:ListClientVpcConnections", cluster_resource), list_client_connections},
+        {writes, needs("kafka:RejectClientVpcConnection", cluster_resource), reject_connection},
     };
 }
 

@@ -5,6 +5,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/msk/description.h"
+#include "aws/types/kafka.h"
 #include "base/text.h"
 #include "kafka/iam/sigv4.h"
 #include "kafka/iam/times.h"
@@ -30,11 +31,12 @@ void check_quotas(const MskStore& store, msk::ClusterType added) {
                                       max_account_brokers, max_serverless_clusters));
 }
 
-void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObject& request) {
-    auto read = msk::provisioned_from_request(request, call.region);
+void apply_provisioned_request(const Call& call, Cluster& cluster,
+                               const aws::kafka::ProvisionedRequest& request) {
+    auto read = msk::provisioned_from_request(to_json(request), call.region);
     if (!read) throw_bad_request("provisioned", read.error().detail);
     msk::Provisioned& provisioned = *read;
-    const msk::Properties configured = request.contains("configurationInfo")
+    const msk::Properties configured = request.configuration_info.is_set()
                                            ? resolve_configuration(call, provisioned.software.configuration)
                                            : msk::Properties();
     if (provisioned.connectivity.public_access != msk::PublicAccess::disabled)
@@ -61,9 +63,10 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
     cluster.work = PendingWork{.since = call.now, .minutes = 25, .wanted = provisioned, .monitoring = true};
 }
 
-void apply_serverless_request(const Call& call, Cluster& cluster, const JsonObject& request) {
+void apply_serverless_request(const Call& call, Cluster& cluster,
+                              const aws::kafka::ServerlessRequest& request) {
     msk::Serverless serverless;
-    call.require_valid(base::read_json(request, serverless, "serverless"));
+    call.require_valid(base::read_json(to_json(request), serverless, "serverless"));
     if (!serverless.iam)
         throw_bad_request("clientAuthentication", "A serverless cluster must use SASL/IAM authentication.");
     if (serverless.vpc_configs.empty() || serverless.vpc_configs.size() > 5)
@@ -77,33 +80,27 @@ void apply_serverless_request(const Call& call, Cluster& cluster, const JsonObje
     cluster.work = PendingWork{.since = call.now, .minutes = 2};
 }
 
-JsonObject create_cluster_v1(Call& call) {
-    JsonObject request = only(call.in, {"clusterName", "tags"}), provisioned = call.in;
-    provisioned.erase("clusterName");
-    provisioned.erase("tags");
-    request["provisioned"] = std::move(provisioned);
-    return only(to_json(create_cluster(call, request).info), {"clusterArn", "clusterName", "state"});
+auto create_cluster_v1(Call& call, const aws::kafka::CreateCluster& in) {
+    aws::kafka::CreateClusterV2 request{.cluster_name = in.cluster_name, .tags = in.tags};
+    call.read(request.provisioned.edit()); // V1 has these members at the top level.
+    return from_store<aws::kafka::CreateCluster::Response>(create_cluster(call, request).info);
 }
 
-JsonObject create_cluster_v2(Call& call) {
-    return only(to_json(create_cluster(call, call.in).info),
-                {"clusterArn", "clusterName", "state", "clusterType"});
+auto create_cluster_v2(Call& call, const aws::kafka::CreateClusterV2& in) {
+    return from_store<aws::kafka::CreateClusterV2::Response>(create_cluster(call, in).info);
 }
 
-JsonObject delete_cluster(Call& call) {
-    Cluster& cluster = cluster_of(call);
+aws::kafka::DeleteCluster::Response delete_cluster(Call& call, const aws::kafka::DeleteCluster& in) {
+    Cluster& cluster = cluster_of(call, in.cluster_arn);
     msk::ClusterInfo& info = cluster.info;
-    if (call.text("currentVersion", info.current_version) != info.current_version)
-        throw_bad_request(
-            "currentVersion",
-            "The version of the cluster isn't current. Check the current version and try again.");
+    check_current_version("cluster", in.current_version, info.current_version);
     if (info.state == msk::ClusterState::updating || info.state == msk::ClusterState::rebooting_broker)
         throw_bad_request("clusterArn",
                           fmt::format("You can't delete cluster in {} state.", base::enum_name(info.state)));
     if (info.state != msk::ClusterState::deleting)
         cluster.work = PendingWork{.since = call.now, .minutes = 5};
     info.state = msk::ClusterState::deleting;
-    return {{"clusterArn", info.arn}, {"state", base::enum_name(info.state)}};
+    return {.cluster_arn = info.arn, .state = base::enum_name(info.state)};
 }
 
 /// Throws for a serverless cluster, which the V1 operations do not support.
@@ -147,21 +144,23 @@ msk::ClusterInfo cluster_info(const Call& call, const Cluster& cluster) {
     return info;
 }
 
-JsonObject describe_cluster_v2(Call& call) {
-    return {{"clusterInfo", to_json(cluster_info(call, cluster_of(call)))}};
+JsonObject describe_cluster_v2(Call& call, const aws::kafka::DescribeClusterV2& in) {
+    return {{"clusterInfo", to_json(cluster_info(call, cluster_of(call, in.cluster_arn)))}};
 }
 
-JsonObject describe_cluster_v1(Call& call) {
-    return {{"clusterInfo", to_v1_cluster_info(cluster_info(call, cluster_of(call)))}};
+JsonObject describe_cluster_v1(Call& call, const aws::kafka::DescribeCluster& in) {
+    return {{"clusterInfo", to_v1_cluster_info(cluster_info(call, cluster_of(call, in.cluster_arn)))}};
 }
 
-template <bool v2>
-JsonObject list_clusters(Call& call) {
-    const std::string type = v2 ? call.text("clusterTypeFilter", "ALL") : "PROVISIONED";
+template <class Request>
+JsonObject list_clusters(Call& call, const Request& in) {
+    constexpr bool v2 = std::is_same_v<Request, aws::kafka::ListClustersV2>;
+    std::string type = "PROVISIONED";
+    if constexpr (v2) type = in.cluster_type_filter.value_or("ALL");
     JsonArray all;
     for (const Cluster* cluster : call.clusters()) {
         const msk::ClusterInfo info = cluster_info(call, *cluster);
-        if (info.name.starts_with(call.text("clusterNameFilter")) &&
+        if (info.name.starts_with(*in.cluster_name_filter) &&
             (type == "ALL" || type == base::enum_name(info.type())))
             all.push_back(v2 ? to_json(info) : to_v1_cluster_info(info));
     }
@@ -176,8 +175,8 @@ bool has_private_connectivity(const msk::ClusterInfo& info, api::ListenerKind ki
                    fmt::format("vpcConnectivity.clientAuthentication.{}.enabled", method));
 }
 
-JsonObject bootstrap_brokers(Call& call) {
-    const Cluster& cluster = cluster_of(call, false);
+JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn, false);
     if (const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
         state == msk::ClusterState::creating || state == msk::ClusterState::deleting ||
         state == msk::ClusterState::failed)
@@ -210,80 +209,84 @@ JsonObject bootstrap_brokers(Call& call) {
     return out;
 }
 
-JsonObject list_nodes(Call& call) {
-    const Cluster& cluster = cluster_of(call);
+JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn);
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     const msk::Provisioned& provisioned = require_provisioned(info);
     const api::RowStore& rows = running_reconciler(call, cluster).rows();
     const std::vector<std::string>& subnets = provisioned.subnets;
-    JsonArray all;
+    std::vector<aws::kafka::NodeInfo> all;
     for (const auto& [key, broker] : rows.brokers) {
         const auto& azs = rows.cluster.layout.azs;
         const auto az =
             static_cast<std::size_t>(std::ranges::find(azs, broker.az, &api::AzLayout::name) - azs.begin());
         std::string arn = fmt::format("{}/{}", info.arn, broker.id);
         arn.replace(arn.find(":cluster/"), 9, ":broker/");
-        const JsonObject node{{"brokerId", broker.id},
-                              {"clientVpcIpAddress", host_of(broker.address)},
-                              {"clientSubnet", az < subnets.size() ? subnets[az] : ""},
-                              {"attachedENIId", "eni-" + iam::sha256_hex(arn).substr(0, 17)},
-                              {"endpoints", base::array_of({host_of(broker.address)})},
-                              {"currentBrokerSoftwareInfo", to_json(provisioned.software)}};
-        all.push_back(JsonObject{{"nodeType", "BROKER"},
-                                 {"nodeARN", arn},
-                                 {"addedToClusterTime", info.creation_time},
-                                 {"instanceType", provisioned.instance_type},
-                                 {"brokerNodeInfo", node}});
+        const aws::kafka::BrokerNodeInfo node{
+            .attached_eni_id = "eni-" + iam::sha256_hex(arn).substr(0, 17),
+            .broker_id = broker.id,
+            .client_subnet = az < subnets.size() ? subnets[az] : "",
+            .client_vpc_ip_address = host_of(broker.address),
+            .current_broker_software_info = from_store<aws::kafka::BrokerSoftwareInfo>(provisioned.software),
+            .endpoints = std::vector{host_of(broker.address)}};
+        all.push_back({.added_to_cluster_time = info.creation_time,
+                       .broker_node_info = node,
+                       .instance_type = provisioned.instance_type,
+                       .node_arn = arn,
+                       .node_type = "BROKER"});
     }
     if (msk::is_kraft(provisioned.software.kafka_version))
         for (const auto& [key, controller] : rows.controllers)
-            make_at(all.emplace_back(JsonObject()).get_object(), "controllerNodeInfo.endpoints") =
-                base::array_of({host_of(controller.address)});
-    return call.page("nodeInfoList", all);
+            all.emplace_back().controller_node_info.edit().endpoints =
+                std::vector{host_of(controller.address)};
+    return call.page(aws::kafka::ListNodes::Response{.node_info_list = all});
 }
 
-JsonObject list_versions(Call& call) {
-    JsonArray all;
+JsonObject list_versions(Call& call, const aws::kafka::ListKafkaVersions&) {
+    std::vector<aws::kafka::KafkaVersion> all;
     for (const msk::KafkaVersion& version : msk::kafka_versions())
-        all.push_back(
-            JsonObject{{"version", version.name}, {"status", version.deprecated ? "DEPRECATED" : "ACTIVE"}});
-    return call.page("kafkaVersions", all);
+        all.push_back({.version = version.name, .status = version.deprecated ? "DEPRECATED" : "ACTIVE"});
+    return call.page(aws::kafka::ListKafkaVersions::Response{.kafka_versions = all});
 }
 
-JsonObject compatible_versions(Call& call) {
-    const std::string own = call.in.contains("clusterArn")
-                                ? require_provisioned(cluster_of(call).info).software.kafka_version
-                                : "";
-    JsonArray all;
+aws::kafka::GetCompatibleKafkaVersions::Response
+compatible_versions(Call& call, const aws::kafka::GetCompatibleKafkaVersions& in) {
+    const std::string own =
+        in.cluster_arn.is_set()
+            ? require_provisioned(cluster_of(call, *in.cluster_arn).info).software.kafka_version
+            : "";
+    std::vector<aws::kafka::CompatibleKafkaVersion> all;
     const auto add = [&all](std::string_view source) {
-        all.push_back(JsonObject{{"sourceVersion", source},
-                                 {"targetVersions", base::array_of(msk::upgrade_versions(source))}});
+        all.push_back({.source_version = source, .target_versions = msk::upgrade_versions(source)});
     };
     if (!own.empty())
         add(own);
     else
         for (const msk::KafkaVersion& version : msk::kafka_versions()) add(version.name);
-    return {{"compatibleKafkaVersions", all}};
+    return {.compatible_kafka_versions = all};
 }
 
 /// Returns the tags of any taggable resource.
-msk::Tags& tags_of(const Call& call) {
-    const std::string arn = call.text("resourceArn");
+msk::Tags& tags_of(const Call& call, const std::string& arn) {
     msk::Tags* tags = call.store().msk.tags_of(arn);
     if (!tags) throw_not_found("resourceArn", fmt::format("The resource {} does not exist.", arn));
     return *tags;
 }
 
-JsonObject tag_resource(Call& call) {
-    call.read("tags", tags_of(call));
-    check_tags(tags_of(call));
-    return {};
+aws::kafka::ListTagsForResource::Response list_msk_tags(Call& call,
+                                                        const aws::kafka::ListTagsForResource& in) {
+    return {.tags = tags_of(call, in.resource_arn)};
 }
 
-JsonObject untag_resource(Call& call) {
-    msk::Tags& tags = tags_of(call);
-    for (const std::string& key : texts_at(call.in, "tagKeys")) tags.erase(key);
-    return {};
+void tag_resource(Call& call, const aws::kafka::TagResource& in) {
+    msk::Tags& tags = tags_of(call, in.resource_arn);
+    for (const auto& [key, value] : in.tags) tags[key] = value;
+    check_tags(tags);
+}
+
+void untag_resource(Call& call, const aws::kafka::UntagResource& in) {
+    msk::Tags& tags = tags_of(call, in.resource_arn);
+    for (const std::string& key : in.tag_keys) tags.erase(key);
 }
 
 } // namespace
@@ -304,14 +307,12 @@ Cluster& add_cluster_entry(const Call& call, const std::string& name, msk::Clust
     return cluster;
 }
 
-Cluster& create_cluster(Call& call, const JsonObject& request) {
-    const std::string name = text_at(request, "clusterName");
+Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in) {
+    const std::string& name = in.cluster_name;
     check_name("clusterName", name);
-    msk::Tags tags;
-    call.require_valid(base::read_json(object_at(request, "tags"), tags, "tags"));
-    check_tags(tags);
-    const bool serverless = request.contains("serverless");
-    if (request.contains("provisioned") == serverless)
+    check_tags(*in.tags);
+    const bool serverless = in.serverless.is_set();
+    if (in.provisioned.is_set() == serverless)
         throw_bad_request("provisioned", "Specify either provisioned or serverless, and not both.");
     for (const Cluster* other : call.clusters())
         if (other->info.name == name)
@@ -319,7 +320,7 @@ Cluster& create_cluster(Call& call, const JsonObject& request) {
                            "clusterName"};
     Cluster& cluster = add_cluster_entry(
         call, name, serverless ? msk::ClusterType::serverless : msk::ClusterType::provisioned);
-    cluster.info.tags = std::move(tags);
+    cluster.info.tags = *in.tags;
     // Do not reuse existing files with this name.
     auto place = call.gateway.options().folder / "clusters" / name;
     const auto is_there = [&](const auto& other) { return other.second.folder == place.string() + ".data"; };
@@ -330,40 +331,31 @@ Cluster& create_cluster(Call& call, const JsonObject& request) {
     cluster.document = place.string() + ".riparium";
     cluster.folder = place.string() + ".data";
     if (serverless)
-        apply_serverless_request(call, cluster, object_at(request, "serverless"));
+        apply_serverless_request(call, cluster, *in.serverless);
     else
-        apply_provisioned_request(call, cluster, object_at(request, "provisioned"));
+        apply_provisioned_request(call, cluster, *in.provisioned);
     check_quotas(call.store().msk, cluster.info.type());
     return cluster;
 }
 
 std::vector<Operation> cluster_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource tagged{Resource::Type::arn, "resourceArn"};
     return {
-        {"CreateCluster", rest_json, writes, needs("kafka:CreateCluster", any_resource), create_cluster_v1},
-        {"CreateClusterV2", rest_json, writes, needs("kafka:CreateClusterV2", any_resource),
-         create_cluster_v2},
-        {"DeleteCluster", rest_json, writes, needs("kafka:DeleteCluster", cluster_resource), delete_cluster},
-        {"DescribeCluster", rest_json, reads, needs("kafka:DescribeCluster", cluster_resource),
-         describe_cluster_v1},
-        {"DescribeClusterV2", rest_json, reads, needs("kafka:DescribeClusterV2", cluster_resource),
-         describe_cluster_v2},
-        {"ListClusters", rest_json, reads, needs("kafka:ListClusters", any_resource), list_clusters<false>},
-        {"ListClustersV2", rest_json, reads, needs("kafka:ListClustersV2", any_resource),
-         list_clusters<true>},
-        {"GetBootstrapBrokers", rest_json, reads, needs("kafka:GetBootstrapBrokers", cluster_resource),
-         bootstrap_brokers},
-        {"ListNodes", rest_json, reads, needs("kafka:ListNodes", cluster_resource), list_nodes},
-        {"ListKafkaVersions", rest_json, reads, needs("kafka:ListKafkaVersions", any_resource),
-         list_versions},
-        {"GetCompatibleKafkaVersions", rest_json, reads,
-         needs("kafka:GetCompatibleKafkaVersions", cluster_resource), compatible_versions},
-        {"ListTagsForResource", rest_json, reads, needs("kafka:ListTagsForResource", tagged),
-         [](Call& call) { return JsonObject{{"tags", to_json(tags_of(call))}}; }},
-        {"TagResource", rest_json, writes, needs("kafka:TagResource", tagged), tag_resource},
-        {"UntagResource", rest_json, writes, needs("kafka:UntagResource", tagged), untag_resource},
+        {writes, needs("kafka:CreateCluster", any_resource), create_cluster_v1},
+        {writes, needs("kafka:CreateClusterV2", any_resource), create_cluster_v2},
+        {writes, needs("kafka:DeleteCluster", cluster_resource), delete_cluster},
+        {reads, needs("kafka:DescribeCluster", cluster_resource), describe_cluster_v1},
+        {reads, needs("kafka:DescribeClusterV2", cluster_resource), describe_cluster_v2},
+        {reads, needs("kafka:ListClusters", any_resource), list_clusters<aws::kafka::ListClusters>},
+        {reads, needs("kafka:ListClustersV2", any_resource), list_clusters<aws::kafka::ListClustersV2>},
+        {reads, needs("kafka:GetBootstrapBrokers", cluster_resource), bootstrap_brokers},
+        {reads, needs("kafka:ListNodes", cluster_resource), list_nodes},
+        {reads, needs("kafka:ListKafkaVersions", any_resource), list_versions},
+        {reads, needs("kafka:GetCompatibleKafkaVersions", cluster_resource), compatible_versions},
+        {reads, needs("kafka:ListTagsForResource", tagged), list_msk_tags},
+        {writes, needs("kafka:TagResource", tagged), tag_resource},
+        {writes, needs("kafka:UntagResource", tagged), untag_resource},
     };
 }
 

@@ -2,6 +2,7 @@
 #include "api/analysis/ineffective_configs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
+#include "aws/types/kafka.h"
 #include "base/assert.h"
 #include "base/base64.h"
 #include "kafka/iam/times.h"
@@ -39,8 +40,8 @@ msk::Properties checked_properties(const std::string& text) {
     return *properties;
 }
 
-Configuration& configuration_of(const Call& call) {
-    Configuration* found = find_in(call.store().msk.configurations, call.text("arn"));
+Configuration& configuration_of(const Call& call, const std::string& arn) {
+    Configuration* found = find_in(call.store().msk.configurations, arn);
     if (!found) throw_bad_request("arn", "Configuration ARN does not exist.");
     return *found;
 }
@@ -49,24 +50,17 @@ bool is_in_region(const Call& call, const Configuration& configuration) {
     return configuration.arn.starts_with(call.arn("kafka", "configuration/"));
 }
 
-JsonObject revision_summary(const ConfigurationRevision& revision) {
-    return {{"creationTime", revision.creation_time},
-            {"description", revision.description},
-            {"revision", revision.number}};
-}
-
-JsonObject configuration_summary(const Configuration& configuration) {
+template <class Summary>
+Summary configuration_summary(const Configuration& configuration) {
     RIPARIUM_ASSERT(!configuration.revisions.empty(), "a configuration has a revision");
-    return {{"arn", configuration.arn},
-            {"creationTime", configuration.creation_time},
-            {"description", configuration.description},
-            {"kafkaVersions", base::array_of(configuration.kafka_versions)},
-            {"name", configuration.name},
-            {"latestRevision", revision_summary(configuration.revisions.back())},
-            {"state", "ACTIVE"}};
+    auto summary = from_store<Summary>(configuration);
+    summary.latest_revision = from_store<aws::kafka::ConfigurationRevision>(configuration.revisions.back());
+    summary.state = "ACTIVE";
+    return summary;
 }
 
-void add_revision(const Call& call, Configuration& configuration, const std::string& properties) {
+void add_revision(const Call& call, Configuration& configuration, const std::string& description,
+                  const std::string& properties) {
     for (const auto& [key, value] : checked_properties(properties))
         if (auto warning = api::no_effect_warning(key, api::ConfigUse::at_start))
             call.add_note(std::move(*warning));
@@ -76,37 +70,41 @@ void add_revision(const Call& call, Configuration& configuration, const std::str
     if (revisions.size() >= max_revisions)
         throw_bad_request("arn",
                           fmt::format("A configuration can have at most {} revisions.", max_revisions));
-    revisions.push_back({std::ssize(revisions) + 1, iam::iso_time(call.now), call.text("description"),
-                         encode_blob(properties)});
+    revisions.push_back(
+        {std::ssize(revisions) + 1, iam::iso_time(call.now), description, encode_blob(properties)});
 }
 
-JsonObject handle_create_configuration(Call& call) {
-    for (const std::string& version : texts_at(call.in, "kafkaVersions"))
-        check_kafka_version(call, "kafkaVersions", version);
-    const std::string arn =
-        create_configuration(call, call.text("name"), decode_blob(call, "serverProperties"));
-    return only(configuration_summary(call.store().msk.configurations.at(arn)),
-                {"arn", "creationTime", "latestRevision", "name", "state"});
+auto handle_create_configuration(Call& call, const aws::kafka::CreateConfiguration& in) {
+    for (const std::string& version : *in.kafka_versions) check_kafka_version(call, "kafkaVersions", version);
+    return configuration_summary<aws::kafka::CreateConfiguration::Response>(create_configuration(call, in));
 }
 
-JsonObject handle_update_configuration(Call& call) {
-    add_revision(call, configuration_of(call), decode_blob(call, "serverProperties"));
-    return only(configuration_summary(configuration_of(call)), {"arn", "latestRevision"});
+auto describe_configuration(Call& call, const aws::kafka::DescribeConfiguration& in) {
+    return configuration_summary<aws::kafka::DescribeConfiguration::Response>(configuration_of(call, in.arn));
 }
 
-JsonObject delete_configuration(Call& call) {
-    configuration_of(call);
-    const std::string arn = call.text("arn");
+aws::kafka::UpdateConfiguration::Response
+handle_update_configuration(Call& call, const aws::kafka::UpdateConfiguration& in) {
+    Configuration& configuration = configuration_of(call, in.arn);
+    add_revision(call, configuration, *in.description,
+                 decode_blob(call, "serverProperties", in.server_properties));
+    return {.arn = in.arn,
+            .latest_revision = from_store<aws::kafka::ConfigurationRevision>(configuration.revisions.back())};
+}
+
+aws::kafka::DeleteConfiguration::Response delete_configuration(Call& call,
+                                                               const aws::kafka::DeleteConfiguration& in) {
+    configuration_of(call, in.arn);
     const auto uses_it = [&](const std::optional<msk::Provisioned>& provisioned) {
-        return provisioned && provisioned->software.configuration.arn == arn;
+        return provisioned && provisioned->software.configuration.arn == in.arn;
     };
     for (const auto& [cluster_arn, cluster] : call.store().msk.clusters)
         if (uses_it(cluster.info.provisioned) || (cluster.work && uses_it(cluster.work->wanted)))
             throw_bad_request("arn",
                               "Configuration is in use by one or more clusters. Dissociate the configuration "
                               "from the clusters.");
-    call.store().msk.configurations.erase(arn);
-    return {{"arn", arn}, {"state", "DELETING"}};
+    call.store().msk.configurations.erase(in.arn);
+    return {.arn = in.arn, .state = "DELETING"};
 }
 
 const ConfigurationRevision& revision_of(const Configuration& configuration, std::int64_t number) {
@@ -117,46 +115,49 @@ const ConfigurationRevision& revision_of(const Configuration& configuration, std
     return revisions[static_cast<std::size_t>(number - 1)];
 }
 
-JsonObject describe_revision(Call& call) {
-    JsonObject revision = to_json(revision_of(configuration_of(call), call.number("revision")));
-    revision["arn"] = call.text("arn");
-    return revision;
+auto describe_revision(Call& call, const aws::kafka::DescribeConfigurationRevision& in) {
+    auto out = from_store<aws::kafka::DescribeConfigurationRevision::Response>(
+        revision_of(configuration_of(call, in.arn), in.revision));
+    out.arn = in.arn;
+    return out;
 }
 
-JsonObject list_revisions(Call& call) {
-    JsonArray all;
-    for (const ConfigurationRevision& revision : configuration_of(call).revisions)
-        all.push_back(revision_summary(revision));
-    return call.page("revisions", all);
+JsonObject list_revisions(Call& call, const aws::kafka::ListConfigurationRevisions& in) {
+    std::vector<aws::kafka::ConfigurationRevision> all;
+    for (const ConfigurationRevision& revision : configuration_of(call, in.arn).revisions)
+        all.push_back(from_store<aws::kafka::ConfigurationRevision>(revision));
+    return call.page(aws::kafka::ListConfigurationRevisions::Response{.revisions = all});
 }
 
-JsonObject list_configurations(Call& call) {
-    JsonArray all;
+JsonObject list_configurations(Call& call, const aws::kafka::ListConfigurations&) {
+    std::vector<aws::kafka::Configuration> all;
     for (const auto& [arn, configuration] : call.store().msk.configurations)
-        if (is_in_region(call, configuration)) all.push_back(configuration_summary(configuration));
-    return call.page("configurations", all);
+        if (is_in_region(call, configuration))
+            all.push_back(configuration_summary<aws::kafka::Configuration>(configuration));
+    return call.page(aws::kafka::ListConfigurations::Response{.configurations = all});
 }
 
 } // namespace
 
-std::string create_configuration(const Call& call, const std::string& name, const std::string& properties) {
-    check_name("name", name);
+Configuration& create_configuration(const Call& call, const aws::kafka::CreateConfiguration& in) {
+    check_name("name", in.name);
     auto& all = call.store().msk.configurations;
     if (all.size() >= max_configurations)
         throw_bad_request("name",
                           fmt::format("An account can have at most {} configurations.", max_configurations));
     for (const auto& [other_arn, other] : all)
-        if (other.name == name && is_in_region(call, other))
+        if (other.name == in.name && is_in_region(call, other))
             throw ApiError{409, "ConflictException", "A resource with this name already exists.", "name"};
-    const std::string arn = call.arn("kafka", fmt::format("configuration/{}/{}-1", name, random_uuid()));
+    const std::string arn = call.arn("kafka", fmt::format("configuration/{}/{}-1", in.name, random_uuid()));
     Configuration& configuration = all[arn];
     configuration.arn = arn;
-    configuration.name = name;
+    configuration.name = in.name;
     configuration.creation_time = iam::iso_time(call.now);
-    configuration.description = call.text("description");
-    call.read("kafkaVersions", configuration.kafka_versions);
-    add_revision(call, configuration, properties);
-    return arn;
+    configuration.description = *in.description;
+    configuration.kafka_versions = *in.kafka_versions;
+    add_revision(call, configuration, *in.description,
+                 decode_blob(call, "serverProperties", in.server_properties));
+    return configuration;
 }
 
 msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& named) {
@@ -175,24 +176,16 @@ msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& 
 }
 
 std::vector<Operation> configuration_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource configuration{Resource::Type::arn, "arn"};
     return {
-        {"CreateConfiguration", rest_json, writes, needs("kafka:CreateConfiguration", any_resource),
-         handle_create_configuration},
-        {"UpdateConfiguration", rest_json, writes, needs("kafka:UpdateConfiguration", configuration),
-         handle_update_configuration},
-        {"DeleteConfiguration", rest_json, writes, needs("kafka:DeleteConfiguration", configuration),
-         delete_configuration},
-        {"DescribeConfiguration", rest_json, reads, needs("kafka:DescribeConfiguration", configuration),
-         [](Call& call) { return configuration_summary(configuration_of(call)); }},
-        {"DescribeConfigurationRevision", rest_json, reads,
-         needs("kafka:DescribeConfigurationRevision", configuration), describe_revision},
-        {"ListConfigurationRevisions", rest_json, reads,
-         needs("kafka:ListConfigurationRevisions", configuration), list_revisions},
-        {"ListConfigurations", rest_json, reads, needs("kafka:ListConfigurations", any_resource),
-         list_configurations},
+        {writes, needs("kafka:CreateConfiguration", any_resource), handle_create_configuration},
+        {writes, needs("kafka:UpdateConfiguration", configuration), handle_update_configuration},
+        {writes, needs("kafka:DeleteConfiguration", configuration), delete_configuration},
+        {reads, needs("kafka:DescribeConfiguration", configuration), describe_configuration},
+        {reads, needs("kafka:DescribeConfigurationRevision", configuration), describe_revision},
+        {reads, needs("kafka:ListConfigurationRevisions", configuration), list_revisions},
+        {reads, needs("kafka:ListConfigurations", any_resource), list_configurations},
     };
 }
 

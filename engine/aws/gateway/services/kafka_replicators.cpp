@@ -5,6 +5,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
+#include "aws/types/kafka.h"
 #include "kafka/iam/times.h"
 
 #include <algorithm>
@@ -13,13 +14,11 @@
 namespace gateway {
 namespace {
 
-ReplicatorEntry& replicator_of(const Call& call) {
-    ReplicatorEntry* found = find_in(call.store().msk.replicators, call.text("replicatorArn"));
+ReplicatorEntry& replicator_of(const Call& call, const std::string& arn,
+                               const aws::Member<std::string>& version = {}) {
+    ReplicatorEntry* found = find_in(call.store().msk.replicators, arn);
     if (!found) throw_not_found("replicatorArn", "The replicator does not exist.");
-    if (call.text("currentVersion", found->current_version) != found->current_version)
-        throw_bad_request(
-            "currentVersion",
-            "The version of the replicator isn't current. Check the current version and try again.");
+    check_current_version("replicator", version, found->current_version);
     return *found;
 }
 
@@ -61,11 +60,11 @@ void read_replication(const Call& call, ReplicatorEntry& replicator) {
     replicator.target_alias = alias_of(replication.target_arn);
 }
 
-JsonObject create_replicator(Call& call) {
+aws::kafka::CreateReplicator::Response create_replicator(Call& call, const aws::kafka::CreateReplicator& in) {
     ReplicatorEntry replicator;
-    replicator.name = call.text("replicatorName");
+    replicator.name = in.replicator_name;
     check_name("replicatorName", replicator.name);
-    call.read("tags", replicator.tags);
+    replicator.tags = *in.tags;
     check_tags(replicator.tags);
     for (const auto& [arn, other] : call.store().msk.replicators)
         if (other.name == replicator.name)
@@ -73,17 +72,17 @@ JsonObject create_replicator(Call& call) {
                            "replicatorName"};
     read_replication(call, replicator);
     replicator.arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", replicator.name, random_uuid()));
-    replicator.requested_role_arn = call.text("serviceExecutionRoleArn");
+    replicator.requested_role_arn = in.service_execution_role_arn;
     replicator.role_arn = check_service_role(call, replicator.requested_role_arn, msk_service_principal,
                                              replicator.arn, "serviceExecutionRoleArn");
-    replicator.description = call.text("description");
+    replicator.description = *in.description;
     replicator.creation_time = iam::iso_time(call.now);
     replicator.current_version = 'K' + random_id(13);
     call.read("logDelivery", replicator.log_delivery);
     call.store().msk.replicators[replicator.arn] = replicator;
-    return {{"replicatorArn", replicator.arn},
-            {"replicatorName", replicator.name},
-            {"replicatorState", base::enum_name(replicator.state)}};
+    return {.replicator_arn = replicator.arn,
+            .replicator_name = replicator.name,
+            .replicator_state = base::enum_name(replicator.state)};
 }
 
 /// A replicator has failed once one of its clusters is deleted.
@@ -94,103 +93,102 @@ ReplicatorState live_state(const MskStore& store, const ReplicatorEntry& replica
 }
 
 /// The fields shared by DescribeReplicator and ListReplicators.
-JsonObject replicator_summary(const Call& call, const ReplicatorEntry& replicator) {
-    return {{"creationTime", replicator.creation_time},
-            {"currentVersion", replicator.current_version},
-            {"isReplicatorReference", false},
-            {"replicatorArn", replicator.arn},
-            {"replicatorName", replicator.name},
-            {"replicatorResourceArn", replicator.arn},
-            {"replicatorState", base::enum_name(live_state(call.store().msk, replicator))}};
-}
-
-JsonObject aliases_of(const ReplicatorEntry& replicator) {
-    return {{"sourceKafkaClusterAlias", replicator.source_alias},
-            {"targetKafkaClusterAlias", replicator.target_alias}};
+template <class Summary>
+Summary replicator_summary(const Call& call, const ReplicatorEntry& replicator) {
+    return {.creation_time = stored_time(replicator.creation_time),
+            .current_version = replicator.current_version,
+            .is_replicator_reference = false,
+            .replicator_arn = replicator.arn,
+            .replicator_name = replicator.name,
+            .replicator_resource_arn = replicator.arn,
+            .replicator_state = base::enum_name(live_state(call.store().msk, replicator))};
 }
 
 /// Returns nullopt if the replicator is copying without errors.
-std::optional<msk::StateInfo> replicator_problem(const Call& call, const ReplicatorEntry& replicator) {
+std::optional<aws::kafka::ReplicationStateInfo> replicator_problem(const Call& call,
+                                                                   const ReplicatorEntry& replicator) {
     const auto runs = [&](const std::string& arn) {
         const ClusterReconciler* reconciler = call.gateway.reconciler(arn);
         return reconciler && reconciler->is_running();
     };
     if (live_state(call.store().msk, replicator) == ReplicatorState::failed)
-        return msk::StateInfo{"Riparium.ClusterDeleted", "One of its clusters has been deleted."};
+        return aws::kafka::ReplicationStateInfo{"Riparium.ClusterDeleted",
+                                                "One of its clusters has been deleted."};
     if (!runs(replicator.replication.source_arn) || !runs(replicator.replication.target_arn))
-        return msk::StateInfo{"Riparium.ClusterStopped",
-                              "Replication is paused because one of its clusters is not running."};
-    if (!replicator.last_error.empty()) return msk::StateInfo{"Riparium.Retrying", replicator.last_error};
+        return aws::kafka::ReplicationStateInfo{
+            "Riparium.ClusterStopped", "Replication is paused because one of its clusters is not running."};
+    if (!replicator.last_error.empty())
+        return aws::kafka::ReplicationStateInfo{"Riparium.Retrying", replicator.last_error};
     return std::nullopt;
 }
 
-JsonObject describe_replicator(Call& call) {
-    const ReplicatorEntry& replicator = replicator_of(call);
-    JsonObject out = replicator_summary(call, replicator), replication = aliases_of(replicator);
-    out["replicatorDescription"] = replicator.description;
-    out["serviceExecutionRoleArn"] = replicator.requested_role_arn;
-    if (!replicator.tags.empty()) out["tags"] = to_json(replicator.tags);
-    if (replicator.log_delivery) out["logDelivery"] = *replicator.log_delivery;
+auto describe_replicator(Call& call, const aws::kafka::DescribeReplicator& in) {
+    const ReplicatorEntry& replicator = replicator_of(call, in.replicator_arn);
+    auto out = replicator_summary<aws::kafka::DescribeReplicator::Response>(call, replicator);
+    out.replicator_description = replicator.description;
+    out.service_execution_role_arn = replicator.requested_role_arn;
+    if (!replicator.tags.empty()) out.tags = replicator.tags;
+    if (replicator.log_delivery)
+        out.log_delivery = from_store<aws::kafka::LogDelivery>(*replicator.log_delivery);
     for (const ReplicatorCluster& cluster : replicator.clusters)
-        make_array_at(out, "kafkaClusters").push_back(to_json(cluster));
-    base::merge(replication, only(to_json(replicator.replication),
-                                  {"consumerGroupReplication", "targetCompressionType", "topicReplication"}));
-    make_array_at(out, "replicationInfoList").push_back(std::move(replication));
-    if (const auto problem = replicator_problem(call, replicator)) out["stateInfo"] = to_json(*problem);
+        out.kafka_clusters.edit().push_back(from_store<aws::kafka::KafkaClusterDescription>(cluster));
+    auto replication = from_store<aws::kafka::ReplicationInfoDescription>(replicator.replication);
+    replication.source_kafka_cluster_alias = replicator.source_alias;
+    replication.target_kafka_cluster_alias = replicator.target_alias;
+    out.replication_info_list = std::vector{replication};
+    out.state_info = replicator_problem(call, replicator);
     return out;
 }
 
-JsonObject list_replicators(Call& call) {
-    JsonArray all;
+JsonObject list_replicators(Call& call, const aws::kafka::ListReplicators& in) {
+    std::vector<aws::kafka::ReplicatorSummary> all;
     for (const auto& [arn, replicator] : call.store().msk.replicators) {
-        if (!replicator.name.starts_with(call.text("replicatorNameFilter"))) continue;
-        JsonObject summary = replicator_summary(call, replicator);
+        if (!replicator.name.starts_with(*in.replicator_name_filter)) continue;
+        auto summary = replicator_summary<aws::kafka::ReplicatorSummary>(call, replicator);
         for (const ReplicatorCluster& cluster : replicator.clusters)
-            make_array_at(summary, "kafkaClustersSummary")
-                .push_back(only(to_json(cluster), {"amazonMskCluster", "kafkaClusterAlias"}));
-        make_array_at(summary, "replicationInfoSummaryList").push_back(aliases_of(replicator));
+            summary.kafka_clusters_summary.edit().push_back(
+                from_store<aws::kafka::KafkaClusterSummary>(cluster));
+        summary.replication_info_summary_list.edit().push_back(
+            {.source_kafka_cluster_alias = replicator.source_alias,
+             .target_kafka_cluster_alias = replicator.target_alias});
         all.push_back(std::move(summary));
     }
-    return call.page("replicators", all);
+    return call.page(aws::kafka::ListReplicators::Response{.replicators = all});
 }
 
-JsonObject update_replication(Call& call) {
-    ReplicatorEntry& replicator = replicator_of(call);
+aws::kafka::UpdateReplicationInfo::Response update_replication(Call& call,
+                                                               const aws::kafka::UpdateReplicationInfo& in) {
+    ReplicatorEntry& replicator = replicator_of(call, in.replicator_arn, in.current_version);
     ReplicationInfo& replication = replicator.replication;
-    for (const auto& [parameter, arn] : {std::pair{"sourceKafkaClusterArn", replication.source_arn},
-                                         {"targetKafkaClusterArn", replication.target_arn}})
-        if (call.text(parameter) != arn)
-            throw_bad_request(parameter, "The replicator has no replication info between these clusters.");
+    const bool has_source = *in.source_kafka_cluster_arn == replication.source_arn;
+    if (!has_source || *in.target_kafka_cluster_arn != replication.target_arn)
+        throw_bad_request(has_source ? "targetKafkaClusterArn" : "sourceKafkaClusterArn",
+                          "The replicator has no replication info between these clusters.");
     call.read("topicReplication", replication.topics);
     call.read("consumerGroupReplication", replication.groups);
     check_patterns(replication);
     call.read("logDelivery", replicator.log_delivery);
     replicator.current_version = 'K' + random_id(13);
-    return {{"replicatorArn", call.text("replicatorArn")}, {"replicatorState", "UPDATING"}};
+    return {.replicator_arn = in.replicator_arn, .replicator_state = "UPDATING"};
 }
 
-JsonObject delete_replicator(Call& call) {
-    replicator_of(call);
-    call.store().msk.replicators.erase(call.text("replicatorArn"));
-    return {{"replicatorArn", call.text("replicatorArn")}, {"replicatorState", "DELETING"}};
+aws::kafka::DeleteReplicator::Response delete_replicator(Call& call, const aws::kafka::DeleteReplicator& in) {
+    replicator_of(call, in.replicator_arn, in.current_version);
+    call.store().msk.replicators.erase(in.replicator_arn);
+    return {.replicator_arn = in.replicator_arn, .replicator_state = "DELETING"};
 }
 
 } // namespace
 
 std::vector<Operation> replicator_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource replicator{Resource::Type::arn, "replicatorArn"};
     return {
-        {"CreateReplicator", rest_json, writes, needs("kafka:CreateReplicator", any_resource),
-         create_replicator},
-        {"DescribeReplicator", rest_json, reads, needs("kafka:DescribeReplicator", replicator),
-         describe_replicator},
-        {"ListReplicators", rest_json, reads, needs("kafka:ListReplicators", any_resource), list_replicators},
-        {"UpdateReplicationInfo", rest_json, writes, needs("kafka:UpdateReplicationInfo", replicator),
-         update_replication},
-        {"DeleteReplicator", rest_json, writes, needs("kafka:DeleteReplicator", replicator),
-         delete_replicator},
+        {writes, needs("kafka:CreateReplicator", any_resource), create_replicator},
+        {reads, needs("kafka:DescribeReplicator", replicator), describe_replicator},
+        {reads, needs("kafka:ListReplicators", any_resource), list_replicators},
+        {writes, needs("kafka:UpdateReplicationInfo", replicator), update_replication},
+        {writes, needs("kafka:DeleteReplicator", replicator), delete_replicator},
     };
 }
 

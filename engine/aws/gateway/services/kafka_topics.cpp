@@ -7,6 +7,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
+#include "aws/types/kafka.h"
 #include "base/text.h"
 #include "kafka/iam/cluster_access.h"
 
@@ -18,8 +19,9 @@ namespace {
 
 using kafka::ErrorCode;
 
-ClusterReconciler& topic_reconciler(const Call& call, bool has_not_found = true) {
-    const Cluster& cluster = cluster_of(call, has_not_found);
+ClusterReconciler& topic_reconciler(const Call& call, const std::string& cluster_arn,
+                                    bool has_not_found = true) {
+    const Cluster& cluster = cluster_of(call, cluster_arn, has_not_found);
     if (cluster.info.serverless)
         throw_bad_request(
             "clusterArn",
@@ -45,21 +47,20 @@ void throw_failures(const Call::ClusterResponses& responses) {
     }
 }
 
-JsonObject topic_names(const Call& call, const std::string& name) {
-    return {{"topicArn", iam::resource_arn(call.text("clusterArn"), wire::ResourceType::topic, name)},
-            {"topicName", name}};
+std::string topic_arn_of(const std::string& cluster_arn, const std::string& name) {
+    return iam::resource_arn(cluster_arn, wire::ResourceType::topic, name);
 }
 
-const api::TopicRow& topic_of(const Call& call, const ClusterReconciler& reconciler) {
-    const auto found = reconciler.rows().topics.find({call.text("topicName")});
+const api::TopicRow& topic_of(const ClusterReconciler& reconciler, const std::string& name) {
+    const auto found = reconciler.rows().topics.find({name});
     if (found == reconciler.rows().topics.end())
-        throw_not_found("topicName", fmt::format("The topic {} does not exist.", call.text("topicName")));
+        throw_not_found("topicName", fmt::format("The topic {} does not exist.", name));
     return found->second;
 }
 
 /// Lines of key=value, or a JSON object as AWS's own examples have it.
-msk::Properties configs_of(const Call& call) {
-    const std::string text = decode_blob(call, "configs");
+msk::Properties configs_of(const Call& call, const std::string& base64) {
+    const std::string text = decode_blob(call, "configs", base64);
     msk::Properties configs;
     if (const auto object = base::parse_object(text)) {
         for (const auto& one : *object)
@@ -73,129 +74,132 @@ msk::Properties configs_of(const Call& call) {
 }
 
 /// Responds once the cluster's rows show the change, because a caller often describes the topic next.
-JsonObject respond_when_visible(Call& call, const char* status, std::int64_t partitions,
+template <class Request>
+JsonObject respond_when_visible(Call& call, const Request& in, const char* status, std::int64_t partitions,
                                 base::TimestampMs until) {
-    ClusterReconciler& reconciler = topic_reconciler(call);
-    const std::string name = call.text("topicName");
+    ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
+    const std::string& name = in.topic_name;
     const auto& rows = reconciler.rows();
     const bool shown = partitions == 0 ? !rows.topics.contains({name})
                                        : rows.topics.contains({name}) &&
                                              rows.partitions.contains({name, std::int32_t(partitions - 1)});
     if (!shown && call.now < until) {
-        reconciler.on_next_update([self = call.shared_from_this(), status, partitions, until] {
-            self->gateway.run(
-                self, [=](Call& again) { return respond_when_visible(again, status, partitions, until); });
+        reconciler.on_next_update([self = call.shared_from_this(), in, status, partitions, until] {
+            self->gateway.run(self, [=](Call& again) {
+                return respond_when_visible(again, in, status, partitions, until);
+            });
         });
         call.is_deferred = true;
     }
-    JsonObject out = topic_names(call, name);
-    out["status"] = status;
-    return out;
+    return call.encode(typename Request::Response{
+        .topic_arn = topic_arn_of(in.cluster_arn, name), .topic_name = name, .status = status});
 }
 
-JsonObject change_topic(Call& call, Call::ClusterRequests requests, const char* status,
+JsonObject change_topic(Call& call, const auto& in, Call::ClusterRequests requests, const char* status,
                         std::int64_t partitions) {
-    reject_service_topic(call.text("topicName"), "BadRequestException");
+    reject_service_topic(in.topic_name, "BadRequestException");
     return call.send_command(std::move(requests), [=](Call& again, const Call::ClusterResponses& responses) {
         throw_failures(responses);
-        return respond_when_visible(again, status, partitions, again.now + 3000);
+        return respond_when_visible(again, in, status, partitions, again.now + 3000);
     });
 }
 
-JsonObject create_topic(Call& call) {
-    const api::CreateTopic topic{
-        call.text("topicName"), static_cast<std::int32_t>(call.number("partitionCount")),
-        static_cast<std::int16_t>(call.number("replicationFactor")), configs_of(call)};
-    return change_topic(call, {{&topic_reconciler(call, false), topic}}, "CREATING", topic.partitions);
+JsonObject create_topic(Call& call, const aws::kafka::CreateTopic& in) {
+    const api::CreateTopic topic{in.topic_name, static_cast<std::int32_t>(in.partition_count),
+                                 static_cast<std::int16_t>(in.replication_factor),
+                                 configs_of(call, *in.configs)};
+    return change_topic(call, in, {{&topic_reconciler(call, in.cluster_arn, false), topic}}, "CREATING",
+                        topic.partitions);
 }
 
-JsonObject update_topic(Call& call) {
-    ClusterReconciler& reconciler = topic_reconciler(call);
-    const api::TopicRow& topic = topic_of(call, reconciler);
-    if (call.in.contains("configs") == call.in.contains("partitionCount"))
+JsonObject update_topic(Call& call, const aws::kafka::UpdateTopic& in) {
+    ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
+    const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
+    if (in.configs.is_set() == in.partition_count.is_set())
         throw_bad_request("configs", "Specify either configs or partitionCount.");
-    if (call.in.contains("partitionCount")) {
-        const auto total = static_cast<std::int32_t>(call.number("partitionCount"));
-        return change_topic(call, {{&reconciler, api::AddPartitions{topic.name, total}}}, "UPDATING", total);
+    if (in.partition_count.is_set()) {
+        const auto total = static_cast<std::int32_t>(*in.partition_count);
+        return change_topic(call, in, {{&reconciler, api::AddPartitions{topic.name, total}}}, "UPDATING",
+                            total);
     }
     api::AlterConfig alter{.owner = {api::ConfigResource::topic, topic.name}};
-    for (const auto& [key, value] : configs_of(call)) alter.changes[key] = value;
-    return change_topic(call, {{&reconciler, alter}}, "UPDATING", 1);
+    for (const auto& [key, value] : configs_of(call, *in.configs)) alter.changes[key] = value;
+    return change_topic(call, in, {{&reconciler, alter}}, "UPDATING", 1);
 }
 
-JsonObject delete_topic(Call& call) {
-    ClusterReconciler& reconciler = topic_reconciler(call);
-    const api::TopicRow& topic = topic_of(call, reconciler);
+JsonObject delete_topic(Call& call, const aws::kafka::DeleteTopic& in) {
+    ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
+    const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
     if (topic.internal) throw_bad_request("topicName", "Internal topics cannot be deleted.");
-    return change_topic(call, {{&reconciler, api::DeleteTopic{topic.name}}}, "DELETING", 0);
+    return change_topic(call, in, {{&reconciler, api::DeleteTopic{topic.name}}}, "DELETING", 0);
 }
 
-JsonObject topic_summary(const Call& call, const api::TopicRow& topic) {
-    JsonObject summary = topic_names(call, topic.name);
-    summary["replicationFactor"] = topic.replication_factor;
-    summary["partitionCount"] = topic.partitions;
-    return summary;
+template <class Summary>
+Summary topic_summary(const std::string& cluster_arn, const api::TopicRow& topic) {
+    return {.topic_arn = topic_arn_of(cluster_arn, topic.name),
+            .topic_name = topic.name,
+            .replication_factor = topic.replication_factor,
+            .partition_count = topic.partitions};
 }
 
-JsonObject describe_topic(Call& call) {
-    ClusterReconciler& reconciler = topic_reconciler(call);
-    const api::TopicRow& topic = topic_of(call, reconciler);
-    return call.send_command(
-        {{&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}}}},
-        [summary = topic_summary(call, topic)](Call&, const Call::ClusterResponses& responses) {
-            throw_failures(responses);
-            JsonObject configs; // Terraform's AWS provider reads them as JSON.
-            for (const api::ConfigEntry& entry : responses[0].get<api::ConfigResponse>().entries)
-                if (entry.value) configs[entry.name] = *entry.value;
-            JsonObject out = summary;
-            out["configs"] = encode_blob(base::json_text(configs));
-            out["status"] = "ACTIVE";
-            return out;
-        });
+JsonObject describe_topic(Call& call, const aws::kafka::DescribeTopic& in) {
+    ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
+    const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
+    auto out = topic_summary<aws::kafka::DescribeTopic::Response>(in.cluster_arn, topic);
+    return call.send_command({{&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}}}},
+                             [out](Call& again, const Call::ClusterResponses& responses) mutable {
+                                 throw_failures(responses);
+                                 JsonObject configs; // Terraform's AWS provider reads them as JSON.
+                                 for (const api::ConfigEntry& entry :
+                                      responses[0].get<api::ConfigResponse>().entries)
+                                     if (entry.value) configs[entry.name] = *entry.value;
+                                 out.configs = encode_blob(base::json_text(configs));
+                                 out.status = "ACTIVE";
+                                 return again.encode(out);
+                             });
 }
 
-JsonObject list_topics(Call& call) {
-    const api::RowStore& rows = topic_reconciler(call, false).rows();
+JsonObject list_topics(Call& call, const aws::kafka::ListTopics& in) {
+    const api::RowStore& rows = topic_reconciler(call, in.cluster_arn, false).rows();
     std::map<std::string_view, std::int64_t> behind;
     for (const auto& [key, row] : rows.partitions)
         behind[key.topic] += std::ssize(row.replicas) - std::ssize(row.isr);
-    JsonArray all;
+    std::vector<aws::kafka::TopicInfo> all;
     for (const auto& [key, topic] : rows.topics)
-        if (topic.name.starts_with(call.text("topicNameFilter")) && may_describe(call, topic.name))
-            all.emplace_back(topic_summary(call, topic)).get_object()["outOfSyncReplicaCount"] =
-                behind[topic.name];
-    return call.page("topics", all);
+        if (topic.name.starts_with(*in.topic_name_filter) && may_describe(call, topic.name))
+            all.emplace_back(topic_summary<aws::kafka::TopicInfo>(in.cluster_arn, topic))
+                .out_of_sync_replica_count = behind[topic.name];
+    return call.page(aws::kafka::ListTopics::Response{.topics = all});
 }
 
-JsonObject describe_partitions(Call& call) {
-    const ClusterReconciler& reconciler = topic_reconciler(call);
-    const std::string name = topic_of(call, reconciler).name;
-    JsonArray all;
+JsonObject describe_partitions(Call& call, const aws::kafka::DescribeTopicPartitions& in) {
+    const ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
+    const std::string name = topic_of(reconciler, in.topic_name).name;
+    std::vector<aws::kafka::TopicPartitionInfo> all;
     for (const auto& [key, row] : reconciler.rows().partitions)
         if (key.topic == name)
-            all.push_back(JsonObject{{"partition", key.partition},
-                                     {"leader", row.leader},
-                                     {"replicas", JsonArray(row.replicas.begin(), row.replicas.end())},
-                                     {"isr", JsonArray(row.isr.begin(), row.isr.end())}});
-    return call.page("partitions", all);
+            all.push_back({.partition = key.partition,
+                           .leader = row.leader,
+                           .replicas = std::vector<std::int64_t>(row.replicas.begin(), row.replicas.end()),
+                           .isr = std::vector<std::int64_t>(row.isr.begin(), row.isr.end())});
+    return call.page(aws::kafka::DescribeTopicPartitions::Response{.partitions = all});
 }
 
 } // namespace
 
 std::vector<Operation> topic_operations() {
-    using enum Protocols;
     using enum Effect;
     using enum wire::AclOperation;
     constexpr TopicAction add_partitions{.operation = alter, .if_given = "partitionCount"};
     constexpr TopicAction change_configs{.operation = alter_configs, .unless_given = "partitionCount"};
     // ListTopics needs no topic action: its handler omits the topics that the caller may not describe.
     return {
-        {"CreateTopic", rest_json, writes, needs_on_topic({{create}}), create_topic},
-        {"UpdateTopic", rest_json, writes, needs_on_topic({add_partitions, change_configs}), update_topic},
-        {"DeleteTopic", rest_json, writes, needs_on_topic({{describe}, {delete_}}), delete_topic},
-        {"DescribeTopic", rest_json, reads, needs_on_topic({{describe}, {describe_configs}}), describe_topic},
-        {"DescribeTopicPartitions", rest_json, reads, needs_on_topic({{describe}}), describe_partitions},
-        {"ListTopics", rest_json, reads, needs_on_topic({}), list_topics},
+        {writes, needs_on_topic({{create}}), create_topic},
+        {writes, needs_on_topic({add_partitions, change_configs}), update_topic},
+        {writes, needs_on_topic({{describe}, {delete_}}), delete_topic},
+        {reads, needs_on_topic({{describe}, {describe_configs}}), describe_topic},
+        {reads, needs_on_topic({{describe}}), describe_partitions},
+        {reads, needs_on_topic({}), list_topics},
     };
 }
 

@@ -4,6 +4,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/msk/description.h"
+#include "aws/types/kafka.h"
 #include "base/text.h"
 #include "session/local/security/approval_scan.h"
 
@@ -15,16 +16,23 @@ namespace gateway {
 namespace {
 
 /// Checks that the cluster can be updated, and holds its current (`is`) and desired (`wanted`) state.
+template <class Request>
 class ClusterUpdate {
 public:
-    explicit ClusterUpdate(Call& call, bool has_not_found = true)
-        : cluster(cluster_of(call, has_not_found)), info(live_cluster_info(call.gateway, cluster)),
-          is(require_updatable(call, info)), wanted(is), call_(call) {}
+    using Response = typename Request::Response;
+
+    ClusterUpdate(Call& call, const Request& in, bool has_not_found = true)
+        : cluster(cluster_of(call, in.cluster_arn, has_not_found)),
+          info(live_cluster_info(call.gateway, cluster)), is(require_updatable(info)), wanted(is),
+          call_(call) {
+        if constexpr (!std::is_same_v<Request, aws::kafka::RebootBroker>)
+            check_current_version("cluster", in.current_version, info.current_version);
+    }
 
     /// On AWS, a rolling update takes ten minutes per broker.
     std::int32_t rolling_minutes() const { return static_cast<std::int32_t>(10 * is.broker_count); }
 
-    JsonObject begin(Change change) {
+    Response begin(Change change) {
         if (change.source == change.target && !change.work.reboot_broker)
             throw_bad_request("clusterArn",
                               "The request does not include any updates to the cluster. Verify the "
@@ -36,12 +44,12 @@ public:
         resolve_dependencies(call_, wanted);
         change.work.wanted = wanted;
         cluster.info = info;
-        return {{"clusterArn", info.arn},
-                {"clusterOperationArn", begin_operation(cluster, std::move(change), call_.id, call_.now)}};
+        return {.cluster_arn = info.arn,
+                .cluster_operation_arn = begin_operation(cluster, std::move(change), call_.id, call_.now)};
     }
     /// For `members` that have the same names in MutableClusterInfo.
-    JsonObject begin(OperationType type, const char* step, PendingWork work,
-                     std::initializer_list<std::string_view> members) {
+    Response begin(OperationType type, const char* step, PendingWork work,
+                   std::initializer_list<std::string_view> members) {
         return begin(
             {type, step, std::move(work), only(to_json(is), members), only(to_json(wanted), members)});
     }
@@ -52,7 +60,7 @@ public:
     msk::Provisioned wanted;
 
 private:
-    static const msk::Provisioned& require_updatable(const Call& call, const msk::ClusterInfo& live) {
+    static const msk::Provisioned& require_updatable(const msk::ClusterInfo& live) {
         if (!live.provisioned)
             throw_bad_request("clusterArn", "This operation cannot be performed on serverless clusters.");
         if (live.state != msk::ClusterState::active)
@@ -60,10 +68,6 @@ private:
                               std::string(base::trimmed(
                                   fmt::format("You can't update a cluster in {} state. It must be ACTIVE. {}",
                                               base::enum_name(live.state), live.state_info.message))));
-        if (call.text("currentVersion", live.current_version) != live.current_version)
-            throw_bad_request(
-                "currentVersion",
-                "The version of the cluster isn't current. Check the current version and try again.");
         return *live.provisioned;
     }
 
@@ -89,10 +93,9 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
     return leaving;
 }
 
-JsonObject update_broker_count(Call& call) {
-    ClusterUpdate update(call, false);
-    const std::int64_t target = call.number("targetNumberOfBrokerNodes"),
-                       zones = std::ssize(update.is.subnets);
+auto update_broker_count(Call& call, const aws::kafka::UpdateBrokerCount& in) {
+    ClusterUpdate update(call, in, false);
+    const std::int64_t target = in.target_number_of_broker_nodes, zones = std::ssize(update.is.subnets);
     if (target < 1 || target > 30 || target % std::max<std::int64_t>(1, zones) != 0)
         throw_bad_request("targetNumberOfBrokerNodes",
                           fmt::format("The target number of broker nodes must be at most 30, and a multiple "
@@ -109,7 +112,8 @@ JsonObject update_broker_count(Call& call) {
 }
 
 /// The brokers' static configs with the defaults of the wanted storage mode.
-msk::Properties settings_for_storage_mode(const Call& call, const ClusterUpdate& update) {
+msk::Properties settings_for_storage_mode(const Call& call,
+                                          const ClusterUpdate<aws::kafka::UpdateStorage>& update) {
     msk::ClusterInfo info = update.info;
     info.provisioned = update.wanted;
     msk::ConfigurationInfo named = update.is.software.configuration;
@@ -121,11 +125,10 @@ msk::Properties settings_for_storage_mode(const Call& call, const ClusterUpdate&
     return settings;
 }
 
-/// `input` has volumeSizeGB, provisionedThroughput or storageMode.
-JsonObject apply_storage_update(Call& call, ClusterUpdate& update, const JsonObject& input,
-                                OperationType type) {
-    const std::int64_t size = update.is.volume_gib.value_or(0),
-                       target = number_at(input, "volumeSizeGB", size);
+/// `volume` is an UpdateStorage request or a BrokerEBSVolumeInfo.
+template <class Request>
+Change change_volumes(const Call& call, ClusterUpdate<Request>& update, const auto& volume) {
+    const std::int64_t size = update.is.volume_gib.value_or(0), target = volume.volume_size_gb.value_or(size);
     if (size == 0)
         throw_bad_request("clusterArn", "The storage of Express brokers is managed: it cannot be updated.");
     if (target < size)
@@ -138,21 +141,31 @@ JsonObject apply_storage_update(Call& call, ClusterUpdate& update, const JsonObj
                           "The storage of this cluster is optimizing: wait six hours between two "
                           "increases (in Riparium, --skip-cooldown skips the wait).");
     if (target > size) update.cluster.storage_grown_at = call.now;
-    Change change = storage_change(update.is, target);
-    change.type = type;
     update.wanted.volume_gib = target;
-    if (const Json* faster = input.if_contains("provisionedThroughput")) {
-        call.require_valid(
-            base::read_json(*faster, update.wanted.throughput.emplace(), "provisionedThroughput"));
-        make_array_at(change.target, "brokerEBSVolumeInfo")[0].as_object()["provisionedThroughput"] = *faster;
-    }
-    if (const Json* mode = input.if_contains("storageMode")) {
-        call.require_valid(base::read_json(*mode, update.wanted.storage_mode, "storageMode"));
+    if (const auto& throughput = volume.provisioned_throughput; throughput.is_set())
+        update.wanted.throughput = {throughput->enabled.optional, throughput->volume_throughput.optional};
+    return storage_change(update.is, update.wanted);
+}
+
+auto update_broker_storage(Call& call, const aws::kafka::UpdateBrokerStorage& in) {
+    ClusterUpdate update(call, in, false);
+    const auto& volumes = in.target_broker_ebs_volume_info;
+    if (volumes.size() != 1 || base::lower_case(*volumes[0].kafka_broker_node_id) != "all")
+        throw_bad_request("targetBrokerEBSVolumeInfo", "Specify one volume, with the broker node id ALL.");
+    return update.begin(change_volumes(call, update, volumes[0]));
+}
+
+auto update_storage(Call& call, const aws::kafka::UpdateStorage& in) {
+    ClusterUpdate update(call, in);
+    Change change = change_volumes(call, update, in);
+    change.type = OperationType::update_storage;
+    if (in.storage_mode.is_set()) {
+        call.read("storageMode", update.wanted.storage_mode);
         if (update.wanted.storage_mode == msk::StorageMode::local &&
             update.is.storage_mode == msk::StorageMode::tiered)
             throw_bad_request("storageMode", "Tiered storage cannot be turned off.");
         change.source["storageMode"] = base::enum_name(update.is.storage_mode);
-        change.target["storageMode"] = *mode;
+        change.target["storageMode"] = *in.storage_mode;
     }
     if (update.wanted.storage_mode != update.is.storage_mode) {
         change.work.minutes = update.rolling_minutes();
@@ -161,23 +174,9 @@ JsonObject apply_storage_update(Call& call, ClusterUpdate& update, const JsonObj
     return update.begin(std::move(change));
 }
 
-JsonObject update_broker_storage(Call& call) {
-    ClusterUpdate update(call, false);
-    const JsonArray& volumes = array_at(call.in, "targetBrokerEBSVolumeInfo");
-    if (volumes.size() != 1 ||
-        base::lower_case(text_at(volumes[0].as_object(), "kafkaBrokerNodeId")) != "all")
-        throw_bad_request("targetBrokerEBSVolumeInfo", "Specify one volume, with the broker node id ALL.");
-    return apply_storage_update(call, update, volumes[0].as_object(), OperationType::update_broker_storage);
-}
-
-JsonObject update_storage(Call& call) {
-    ClusterUpdate update(call);
-    return apply_storage_update(call, update, call.in, OperationType::update_storage);
-}
-
-JsonObject update_broker_instance_type(Call& call) {
-    ClusterUpdate update(call);
-    const std::string target = call.text("targetInstanceType");
+auto update_broker_instance_type(Call& call, const aws::kafka::UpdateBrokerType& in) {
+    ClusterUpdate update(call, in);
+    const std::string& target = in.target_instance_type;
     const msk::BrokerType* type = msk::find_broker_type(target);
     if (type && type->is_express() != update.is.is_express())
         throw_bad_request("targetInstanceType",
@@ -200,12 +199,15 @@ JsonObject configuration_info(const msk::BrokerSoftware& software) {
 }
 
 /// Updates the configuration, the Kafka version, or both.
-JsonObject update_software(Call& call, OperationType type, const char* step) {
-    ClusterUpdate update(call);
+template <class Request>
+typename Request::Response update_software(Call& call, const Request& in) {
+    constexpr bool upgrades = std::is_same_v<Request, aws::kafka::UpdateClusterKafkaVersion>;
+    ClusterUpdate update(call, in);
     check_partitions(call, update.cluster, update.is.instance_type);
     PendingWork work{.minutes = update.rolling_minutes(), .rolling_restart = true};
     msk::BrokerSoftware& software = update.wanted.software;
-    if (const std::string target = call.text("targetKafkaVersion"); call.in.contains("targetKafkaVersion")) {
+    if constexpr (upgrades) {
+        const std::string& target = in.target_kafka_version;
         const auto possible = msk::upgrade_versions(software.kafka_version);
         if (std::ranges::count(possible, target) == 0)
             throw_bad_request("targetKafkaVersion",
@@ -214,8 +216,8 @@ JsonObject update_software(Call& call, OperationType type, const char* step) {
         software.kafka_version = target;
         if (!update.cluster.adopted) work.settings = upgraded_settings(update.cluster.settings, target);
     }
-    if (call.in.contains("configurationInfo")) {
-        call.read("configurationInfo", software.configuration);
+    if (const aws::Member<aws::kafka::ConfigurationInfo> named = in.configuration_info; named.is_set()) {
+        software.configuration = {*named->arn, *named->revision};
         if (!call.store().msk.configurations.contains(software.configuration.arn))
             throw_bad_request("configurationInfo", "Invalid Configuration ARN.");
         work.settings =
@@ -224,12 +226,14 @@ JsonObject update_software(Call& call, OperationType type, const char* step) {
                             update.cluster.adopted ? "" : software.kafka_version);
     }
     return update.begin(
-        {type, step, work, configuration_info(update.is.software), configuration_info(software)});
+        {upgrades ? OperationType::update_cluster_kafka_version : OperationType::update_cluster_configuration,
+         upgrades ? "UPDATE_APACHE_KAFKA_BINARIES" : "UPDATE_CONFIGURATION", work,
+         configuration_info(update.is.software), configuration_info(software)});
 }
 
-JsonObject update_monitoring(Call& call) {
-    ClusterUpdate update(call, false);
-    if (call.in.contains("loggingInfo")) update.wanted.logging.reset(); // replaced, not merged
+auto update_monitoring(Call& call, const aws::kafka::UpdateMonitoring& in) {
+    ClusterUpdate update(call, in, false);
+    if (in.logging_info.is_set()) update.wanted.logging.reset(); // replaced, not merged
     call.require_valid(base::read_json(only(call.in, {"enhancedMonitoring", "openMonitoring", "loggingInfo"}),
                                        update.wanted, {}));
     return update.begin(OperationType::update_monitoring, "UPDATE_MONITORING",
@@ -237,15 +241,15 @@ JsonObject update_monitoring(Call& call) {
                         {"enhancedMonitoring", "openMonitoring", "loggingInfo"});
 }
 
-JsonObject update_security(Call& call) {
-    ClusterUpdate update(call);
-    if (base::value_at(call.in, "encryptionInfo.encryptionAtRest") ||
-        base::value_at(call.in, msk::in_cluster_path))
+auto update_security(Call& call, const aws::kafka::UpdateSecurity& in) {
+    ClusterUpdate update(call, in);
+    if (in.encryption_info->encryption_at_rest.is_set() ||
+        in.encryption_info->encryption_in_transit->in_cluster.is_set())
         throw_bad_request(
             "encryptionInfo",
             "Encryption at rest and within the cluster cannot be updated. Omit them from the request.");
     // Enabling authentication must not implicitly disable unauthenticated access.
-    if (!update.is.authentication.unauthenticated.has_value() && call.in.contains("clientAuthentication"))
+    if (!update.is.authentication.unauthenticated.has_value() && in.client_authentication.is_set())
         update.wanted.authentication.unauthenticated = msk::listeners_of(update.is).allows_unauthenticated();
     call.read("clientAuthentication", update.wanted.authentication);
     call.read("encryptionInfo", update.wanted.encryption);
@@ -254,8 +258,8 @@ JsonObject update_security(Call& call) {
                         {"clientAuthentication", "encryptionInfo"});
 }
 
-JsonObject update_connectivity(Call& call) {
-    ClusterUpdate update(call);
+auto update_connectivity(Call& call, const aws::kafka::UpdateConnectivity& in) {
+    ClusterUpdate update(call, in);
     call.read("connectivityInfo", update.wanted.connectivity);
     const api::SecurityRow& security = running_reconciler(call, update.cluster).rows().cluster.security;
     // begin() reports the errors that do not depend on the ACL default.
@@ -264,19 +268,19 @@ JsonObject update_connectivity(Call& call) {
         throw_bad_request(violation->parameter, violation->message);
     JsonObject target = only(call.in, {"zookeeperAccess"});
     target["connectivityInfo"] = to_json(update.wanted.connectivity);
-    JsonObject response = update.begin({OperationType::update_connectivity,
-                                        "UPDATE_CONNECTIVITY",
-                                        {.minutes = update.rolling_minutes(), .listeners = true},
-                                        {{"connectivityInfo", to_json(update.is.connectivity)}},
-                                        target});
-    if (call.text("connectivityInfo.publicAccess.type") == "SERVICE_PROVIDED_EIPS")
+    auto response = update.begin({OperationType::update_connectivity,
+                                  "UPDATE_CONNECTIVITY",
+                                  {.minutes = update.rolling_minutes(), .listeners = true},
+                                  {{"connectivityInfo", to_json(update.is.connectivity)}},
+                                  target});
+    if (*in.connectivity_info->public_access->type == "SERVICE_PROVIDED_EIPS")
         local::ApprovalStore().grant(
             local::reach_approval(update.cluster.folder, api::ListenerReach::network));
     return response;
 }
 
-JsonObject update_rebalancing(Call& call) {
-    ClusterUpdate update(call);
+auto update_rebalancing(Call& call, const aws::kafka::UpdateRebalancing& in) {
+    ClusterUpdate update(call, in);
     if (!update.is.is_express() && call.is_strict())
         throw_bad_request("rebalancing", "Intelligent rebalancing requires Express brokers.");
     call.read("rebalancing.status", update.wanted.rebalancing);
@@ -284,9 +288,9 @@ JsonObject update_rebalancing(Call& call) {
                         {"rebalancing"});
 }
 
-JsonObject reboot(Call& call) {
-    ClusterUpdate update(call);
-    const auto ids = texts_at(call.in, "brokerIds");
+auto reboot(Call& call, const aws::kafka::RebootBroker& in) {
+    ClusterUpdate update(call, in);
+    const auto& ids = in.broker_ids;
     if (ids.size() != 1) throw_bad_request("brokerIds", "Specify exactly one broker to reboot.");
     for (const auto& [key, broker] : running_reconciler(call, update.cluster).rows().brokers)
         if (std::to_string(key.id) == ids[0])
@@ -295,79 +299,70 @@ JsonObject reboot(Call& call) {
     throw_bad_request("brokerIds", fmt::format("The cluster has no broker {}.", ids[0]));
 }
 
-JsonObject operation_v2(const ClusterOperation& operation, bool whole) {
-    const JsonObject v1 = to_json(operation);
-    JsonObject v2 = only(v1, {"clusterArn", "endTime", "operationArn", "operationState", "operationType"});
-    v2["startTime"] = operation.creation_time;
-    v2["clusterType"] = "PROVISIONED";
-    if (!whole) return v2;
-    base::merge(v2, only(v1, {"errorInfo"}));
-    v2["provisioned"] = only(v1, {"operationSteps", "sourceClusterInfo", "targetClusterInfo"});
-    return v2;
+template <class Info>
+Info operation_v2(const ClusterOperation& operation) {
+    auto info = from_store<Info>(operation);
+    info.start_time = stored_time(operation.creation_time);
+    info.cluster_type = "PROVISIONED";
+    return info;
 }
 
-template <bool v2>
-JsonObject describe_operation(Call& call) {
-    const std::string wanted = call.text("clusterOperationArn");
-    for (const auto& [arn, cluster] : call.store().msk.clusters)
+const ClusterOperation& cluster_operation_of(const Call& call, const std::string& arn) {
+    for (const auto& [cluster_arn, cluster] : call.store().msk.clusters)
         for (const ClusterOperation& operation : cluster.operations)
-            if (operation.arn == wanted)
-                return {{"clusterOperationInfo", v2 ? operation_v2(operation, true) : to_json(operation)}};
+            if (operation.arn == arn) return operation;
     throw_not_found("clusterOperationArn", "The cluster operation does not exist.");
 }
 
-template <bool v2>
-JsonObject list_operations(Call& call) {
-    const std::vector<ClusterOperation>& operations = cluster_of(call, v2).operations;
+JsonObject describe_operation_v1(Call& call, const aws::kafka::DescribeClusterOperation& in) {
+    return {{"clusterOperationInfo", to_json(cluster_operation_of(call, in.cluster_operation_arn))}};
+}
+
+aws::kafka::DescribeClusterOperationV2::Response
+describe_operation_v2(Call& call, const aws::kafka::DescribeClusterOperationV2& in) {
+    const ClusterOperation& operation = cluster_operation_of(call, in.cluster_operation_arn);
+    auto info = operation_v2<aws::kafka::ClusterOperationV2>(operation);
+    info.provisioned = from_store<aws::kafka::ClusterOperationV2Provisioned>(operation);
+    return {.cluster_operation_info = info};
+}
+
+template <class Request>
+JsonObject list_operations(Call& call, const Request& in) {
+    constexpr bool v2 = std::is_same_v<Request, aws::kafka::ListClusterOperationsV2>;
+    const std::vector<ClusterOperation>& operations = cluster_of(call, in.cluster_arn, v2).operations;
     JsonArray newest_first;
     for (auto operation = operations.rbegin(); operation != operations.rend(); ++operation)
-        newest_first.push_back(v2 ? operation_v2(*operation, false) : to_json(*operation));
+        newest_first.push_back(
+            v2 ? call.encode(operation_v2<aws::kafka::ClusterOperationV2Summary>(*operation))
+               : to_json(*operation));
     return call.page("clusterOperationInfoList", newest_first);
 }
 
 } // namespace
 
 std::vector<Operation> update_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource cluster_operation{Resource::Type::arn, "clusterOperationArn"};
     return {
-        {"UpdateBrokerCount", rest_json, writes, needs("kafka:UpdateBrokerCount", cluster_resource),
-         update_broker_count},
-        {"UpdateBrokerStorage", rest_json, writes, needs("kafka:UpdateBrokerStorage", cluster_resource),
-         update_broker_storage},
-        {"UpdateStorage", rest_json, writes, needs("kafka:UpdateStorage", cluster_resource), update_storage},
-        {"UpdateBrokerType", rest_json, writes, needs("kafka:UpdateBrokerType", cluster_resource),
-         update_broker_instance_type},
-        {"UpdateClusterConfiguration", rest_json, writes,
-         needs("kafka:UpdateClusterConfiguration", cluster_resource),
-         [](Call& call) {
-             return update_software(call, OperationType::update_cluster_configuration,
-                                    "UPDATE_CONFIGURATION");
-         }},
-        {"UpdateClusterKafkaVersion", rest_json, writes,
-         needs("kafka:UpdateClusterKafkaVersion", cluster_resource),
-         [](Call& call) {
-             return update_software(call, OperationType::update_cluster_kafka_version,
-                                    "UPDATE_APACHE_KAFKA_BINARIES");
-         }},
-        {"UpdateMonitoring", rest_json, writes, needs("kafka:UpdateMonitoring", cluster_resource),
-         update_monitoring},
-        {"UpdateSecurity", rest_json, writes, needs("kafka:UpdateSecurity", cluster_resource),
-         update_security},
-        {"UpdateConnectivity", rest_json, writes, needs("kafka:UpdateConnectivity", cluster_resource),
-         update_connectivity},
-        {"UpdateRebalancing", rest_json, writes, needs("kafka:UpdateRebalancing", cluster_resource),
-         update_rebalancing},
-        {"RebootBroker", rest_json, writes, needs("kafka:RebootBroker", cluster_resource), reboot},
-        {"DescribeClusterOperation", rest_json, reads,
-         needs("kafka:DescribeClusterOperation", cluster_operation), describe_operation<false>},
-        {"DescribeClusterOperationV2", rest_json, reads,
-         needs("kafka:DescribeClusterOperationV2", cluster_operation), describe_operation<true>},
-        {"ListClusterOperations", rest_json, reads, needs("kafka:ListClusterOperations", cluster_resource),
-         list_operations<false>},
-        {"ListClusterOperationsV2", rest_json, reads,
-         needs("kafka:ListClusterOperationsV2", cluster_resource), list_operations<true>},
+        {writes, needs("kafka:UpdateBrokerCount", cluster_resource), update_broker_count},
+        {writes, needs("kafka:UpdateBrokerStorage", cluster_resource), update_broker_storage},
+        {writes, needs("kafka:UpdateStorage", cluster_resource), update_storage},
+        {writes, needs("kafka:UpdateBrokerType", cluster_resource), update_broker_instance_type},
+        {writes, needs("kafka:UpdateClusterConfiguration", cluster_resource),
+         update_software<aws::kafka::UpdateClusterConfiguration>},
+        {writes, needs("kafka:UpdateClusterKafkaVersion", cluster_resource),
+         update_software<aws::kafka::UpdateClusterKafkaVersion>},
+        {writes, needs("kafka:UpdateMonitoring", cluster_resource), update_monitoring},
+        {writes, needs("kafka:UpdateSecurity", cluster_resource), update_security},
+        {writes, needs("kafka:UpdateConnectivity", cluster_resource), update_connectivity},
+        {writes, needs("kafka:UpdateRebalancing", cluster_resource), update_rebalancing},
+        {writes, needs("kafka:RebootBroker", cluster_resource), reboot},
+        {reads, needs("kafka:DescribeClusterOperation", cluster_operation), describe_operation_v1},
+        {reads, needs("kafka:DescribeClusterOperationV2", cluster_operation), describe_operation_v2},
+        {reads, needs("kafka:ListClusterOperations", cluster_resource),
+         list_operations<aws::kafka::ListClusterOperations>},
+        {reads, needs("kafka:ListClusterOperationsV2", cluster_resource),
+         list_operations<aws::kafka::ListClusterOperationsV2>},
     };
 }
 

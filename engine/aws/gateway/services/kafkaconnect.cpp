@@ -6,6 +6,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/msk_connect/worker_settings.h"
+#include "aws/gateway/operations.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "base/properties.h"
 #include "kafka/iam/times.h"
@@ -24,24 +25,28 @@ void require_unused(const Call& call, const std::string& resource_arn) {
                                           connector.name, resource_arn));
 }
 
-JsonObject revisioned_json(const NamedResource& resource) {
-    JsonObject out{{"creationTime", resource.creation_time}, {"description", resource.description}},
-        revision = out;
-    revision["revision"] = 1;
-    base::merge(out, {{"name", resource.name}, {"latestRevision", revision}});
+template <class Summary>
+Summary revisioned_summary(const NamedResource& resource) {
+    Summary out{.creation_time = stored_time(resource.creation_time), .name = resource.name};
+    // The response of CreateWorkerConfiguration has a description only in its revision.
+    if constexpr (requires { out.description; }) out.description = resource.description;
+    out.latest_revision.edit() = {
+        .creation_time = out.creation_time, .description = resource.description, .revision = 1};
     return out;
 }
 
 // ---- Custom plugins
 
-JsonObject plugin_json(const CustomPlugin& plugin) {
-    JsonObject out = revisioned_json(plugin);
-    base::merge(out, {{"customPluginArn", plugin.arn}, {"customPluginState", base::enum_name(plugin.state)}});
-    make_at(out, "latestRevision.contentType") = plugin.content_type;
-    make_at(out, "latestRevision.location.s3Location") = to_json(plugin.location);
-    if (!plugin.file.md5.empty())
-        make_at(out, "latestRevision.fileDescription") =
-            JsonObject{{"fileMd5", plugin.file.md5}, {"fileSize", plugin.file.size}};
+template <class Summary>
+Summary plugin_summary(const CustomPlugin& plugin) {
+    auto out = revisioned_summary<Summary>(plugin);
+    out.custom_plugin_arn = plugin.arn;
+    out.custom_plugin_state = base::enum_name(plugin.state);
+    auto& revision = out.latest_revision.edit();
+    revision.content_type = plugin.content_type;
+    revision.location.edit().s3_location =
+        from_store<aws::kafkaconnect::S3LocationDescription>(plugin.location);
+    if (!plugin.file.md5.empty()) revision.file_description.edit() = {plugin.file.md5, plugin.file.size};
     return out;
 }
 
@@ -66,56 +71,61 @@ void approve_if_unused(Call& call) {
         local::ApprovalStore().grant(connectors_approval(call.gateway.options().folder));
 }
 
-JsonObject create_custom_plugin(Call& call) {
+aws::kafkaconnect::CreateCustomPlugin::Response
+create_custom_plugin(Call& call, const aws::kafkaconnect::CreateCustomPlugin& in) {
     approve_if_unused(call);
     ConnectStore& store = call.store().connect;
-    CustomPlugin& plugin = add_resource(call, store.plugins, "custom-plugin", call.text("name"));
-    plugin.content_type = call.text("contentType");
+    CustomPlugin& plugin = add_resource(call, store.plugins, "custom-plugin", in.name, *in.description);
+    plugin.content_type = in.content_type;
     call.read("location.s3Location", plugin.location);
     check_plugin_location(call, plugin.location);
-    JsonObject out = only(plugin_json(plugin), {"customPluginArn", "customPluginState", "name"});
-    out["revision"] = 1;
+    return {.custom_plugin_arn = plugin.arn,
+            .custom_plugin_state = base::enum_name(plugin.state),
+            .name = plugin.name,
+            .revision = 1};
+}
+
+auto describe_custom_plugin(Call& call, const aws::kafkaconnect::DescribeCustomPlugin& in) {
+    const CustomPlugin& plugin = resource_in(call, call.store().connect.plugins, in.custom_plugin_arn);
+    auto out = plugin_summary<aws::kafkaconnect::DescribeCustomPlugin::Response>(plugin);
+    if (plugin.failure)
+        out.state_description = from_store<aws::kafkaconnect::StateDescription>(plugin.failure);
     return out;
 }
 
-JsonObject describe_custom_plugin(Call& call) {
-    const CustomPlugin& plugin =
-        resource_in(call, call.store().connect.plugins, call.text("customPluginArn"));
-    JsonObject out = plugin_json(plugin);
-    if (plugin.failure) out["stateDescription"] = to_json(plugin.failure);
-    return out;
+JsonObject list_custom_plugins(Call& call, const aws::kafkaconnect::ListCustomPlugins& in) {
+    std::vector<aws::kafkaconnect::CustomPluginSummary> all;
+    for (const CustomPlugin* plugin : resources_in(call, call.store().connect.plugins, *in.name_prefix))
+        all.push_back(plugin_summary<aws::kafkaconnect::CustomPluginSummary>(*plugin));
+    return call.page(aws::kafkaconnect::ListCustomPlugins::Response{.custom_plugins = all});
 }
 
-JsonObject list_custom_plugins(Call& call) {
-    JsonArray all;
-    for (const CustomPlugin* plugin :
-         resources_in(call, call.store().connect.plugins, call.text("namePrefix")))
-        all.push_back(plugin_json(*plugin));
-    return call.page("customPlugins", all);
-}
-
-JsonObject delete_custom_plugin(Call& call) {
-    const std::string arn = call.text("customPluginArn");
+aws::kafkaconnect::DeleteCustomPlugin::Response
+delete_custom_plugin(Call& call, const aws::kafkaconnect::DeleteCustomPlugin& in) {
+    const std::string& arn = in.custom_plugin_arn;
     require_resource(call, arn, call.store().connect.plugins.erase(arn) > 0);
     require_unused(call, arn);
-    return {{"customPluginArn", arn}, {"customPluginState", "DELETING"}};
+    return {.custom_plugin_arn = arn, .custom_plugin_state = "DELETING"};
 }
 
 // ---- Worker configurations
 
-JsonObject worker_configuration_json(const WorkerConfiguration& configuration) {
-    JsonObject out = revisioned_json(configuration);
-    base::merge(out, {{"workerConfigurationArn", configuration.arn}, {"workerConfigurationState", "ACTIVE"}});
+template <class Summary>
+Summary worker_summary(const WorkerConfiguration& configuration) {
+    auto out = revisioned_summary<Summary>(configuration);
+    out.worker_configuration_arn = configuration.arn;
+    out.worker_configuration_state = "ACTIVE";
     return out;
 }
 
-JsonObject create_worker_configuration(Call& call) {
+auto create_worker_configuration(Call& call, const aws::kafkaconnect::CreateWorkerConfiguration& in) {
     approve_if_unused(call);
     WorkerConfiguration& configuration = add_resource(call, call.store().connect.worker_configurations,
-                                                      "worker-configuration", call.text("name"));
-    const auto properties = base::read_properties(decode_blob(call, "propertiesFileContent"));
+                                                      "worker-configuration", in.name, *in.description);
+    const auto properties =
+        base::read_properties(decode_blob(call, "propertiesFileContent", in.properties_file_content));
     if (!properties) throw_bad_request({}, "propertiesFileContent, " + properties.error().detail);
-    configuration.content = call.text("propertiesFileContent");
+    configuration.content = in.properties_file_content;
     for (const base::Property& property : *properties)
         configuration.properties[property.key] = property.value;
     const auto unlisted = check_worker_properties(configuration.properties);
@@ -126,54 +136,52 @@ JsonObject create_worker_configuration(Call& call) {
         if (call.is_strict()) throw_bad_request({}, message + " Remove them.");
         call.add_note(message);
     }
-    JsonObject out = worker_configuration_json(configuration);
-    out.erase("description");
-    return out;
+    return worker_summary<aws::kafkaconnect::CreateWorkerConfiguration::Response>(configuration);
 }
 
-JsonObject describe_worker_configuration(Call& call) {
+auto describe_worker_configuration(Call& call, const aws::kafkaconnect::DescribeWorkerConfiguration& in) {
     const WorkerConfiguration& configuration =
-        resource_in(call, call.store().connect.worker_configurations, call.text("workerConfigurationArn"));
-    JsonObject out = worker_configuration_json(configuration);
-    make_at(out, "latestRevision.propertiesFileContent") = configuration.content;
+        resource_in(call, call.store().connect.worker_configurations, in.worker_configuration_arn);
+    auto out = worker_summary<aws::kafkaconnect::DescribeWorkerConfiguration::Response>(configuration);
+    out.latest_revision.edit().properties_file_content = configuration.content;
     return out;
 }
 
-JsonObject list_worker_configurations(Call& call) {
-    JsonArray all;
+JsonObject list_worker_configurations(Call& call, const aws::kafkaconnect::ListWorkerConfigurations& in) {
+    std::vector<aws::kafkaconnect::WorkerConfigurationSummary> all;
     for (const WorkerConfiguration* configuration :
-         resources_in(call, call.store().connect.worker_configurations, call.text("namePrefix")))
-        all.push_back(worker_configuration_json(*configuration));
-    return call.page("workerConfigurations", all);
+         resources_in(call, call.store().connect.worker_configurations, *in.name_prefix))
+        all.push_back(worker_summary<aws::kafkaconnect::WorkerConfigurationSummary>(*configuration));
+    return call.page(aws::kafkaconnect::ListWorkerConfigurations::Response{.worker_configurations = all});
 }
 
-JsonObject delete_worker_configuration(Call& call) {
-    const std::string arn = call.text("workerConfigurationArn");
+aws::kafkaconnect::DeleteWorkerConfiguration::Response
+delete_worker_configuration(Call& call, const aws::kafkaconnect::DeleteWorkerConfiguration& in) {
+    const std::string& arn = in.worker_configuration_arn;
     require_resource(call, arn, call.store().connect.worker_configurations.erase(arn) > 0);
     require_unused(call, arn);
-    return {{"workerConfigurationArn", arn}, {"workerConfigurationState", "DELETING"}};
+    return {.worker_configuration_arn = arn, .worker_configuration_state = "DELETING"};
 }
 
 // ---- Tags
 
-msk::Tags& connect_tags(const Call& call) {
-    NamedResource* resource = call.store().connect.find(call.text("resourceArn"));
-    require_resource(call, call.text("resourceArn"), resource != nullptr);
+msk::Tags& connect_tags(const Call& call, const std::string& arn) {
+    NamedResource* resource = call.store().connect.find(arn);
+    require_resource(call, arn, resource != nullptr);
     return resource->tags;
 }
 
-JsonObject list_connect_tags(Call& call) {
-    return {{"tags", to_json(connect_tags(call))}};
+aws::kafkaconnect::ListTagsForResource::Response
+list_connect_tags(Call& call, const aws::kafkaconnect::ListTagsForResource& in) {
+    return {.tags = connect_tags(call, in.resource_arn)};
 }
 
-JsonObject add_connect_tags(Call& call) {
-    add_resource_tags(call, connect_tags(call), "tags");
-    return {};
+void add_connect_tags(Call& call, const aws::kafkaconnect::TagResource& in) {
+    add_resource_tags(call, connect_tags(call, in.resource_arn), "tags");
 }
 
-JsonObject remove_connect_tags(Call& call) {
-    remove_resource_tags(call, connect_tags(call), "tagKeys");
-    return {};
+void remove_connect_tags(Call& call, const aws::kafkaconnect::UntagResource& in) {
+    remove_resource_tags(call, connect_tags(call, in.resource_arn), "tagKeys");
 }
 
 } // namespace
@@ -183,9 +191,10 @@ void require_resource(const Call& call, const std::string& arn, bool exists) {
         throw_not_found({}, fmt::format("{} does not exist in {}.", arn, call.region));
 }
 
-NamedResource new_resource(const Call& call, std::string_view type, const std::string& name,
+NamedResource new_resource(const Call& call, std::string_view type, NamedResource resource,
                            const std::vector<const NamedResource*>& others) {
     constexpr std::size_t quota = 100;
+    const std::string& name = resource.name;
     if (!is_valid_name(name) || !is_valid_name(call.region))
         throw_bad_request({},
                           "A name can have letters, digits, '.', '_' and '-', and must not start with '.'.");
@@ -195,18 +204,14 @@ NamedResource new_resource(const Call& call, std::string_view type, const std::s
     if (others.size() >= quota)
         throw_bad_request(
             {}, fmt::format("The quota is {} resources of the type {}. Delete one first.", quota, type));
-    NamedResource resource{call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid())),
-                           name,
-                           call.text("description", call.text("connectorDescription")),
-                           iam::iso_time(call.now),
-                           {}};
+    resource.arn = call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid()));
+    resource.creation_time = iam::iso_time(call.now);
     add_resource_tags(call, resource.tags, "tags");
     if (!resource.tags.empty()) require_api_action(call, "kafkaconnect:TagResource", resource.arn);
     return resource;
 }
 
 Service kafkaconnect_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource plugin{Resource::Type::arn, "customPluginArn"},
         configuration{Resource::Type::arn, "workerConfigurationArn"},
@@ -214,28 +219,20 @@ Service kafkaconnect_service() {
     Service service{
         "kafkaconnect",
         "BadRequestException",
-        {{"CreateCustomPlugin", rest_json, writes,
-          needs_to_run_code("kafkaconnect:CreateCustomPlugin", any_resource), create_custom_plugin},
-         {"DescribeCustomPlugin", rest_json, reads, needs("kafkaconnect:DescribeCustomPlugin", plugin),
-          describe_custom_plugin},
-         {"ListCustomPlugins", rest_json, reads, needs("kafkaconnect:ListCustomPlugins", any_resource),
-          list_custom_plugins},
-         {"DeleteCustomPlugin", rest_json, writes, needs("kafkaconnect:DeleteCustomPlugin", plugin),
-          delete_custom_plugin},
-         {"CreateWorkerConfiguration", rest_json, writes,
-          needs_to_run_code("kafkaconnect:CreateWorkerConfiguration", any_resource),
+        {{writes, needs_to_run_code("kafkaconnect:CreateCustomPlugin", any_resource), create_custom_plugin},
+         {reads, needs("kafkaconnect:DescribeCustomPlugin", plugin), describe_custom_plugin},
+         {reads, needs("kafkaconnect:ListCustomPlugins", any_resource), list_custom_plugins},
+         {writes, needs("kafkaconnect:DeleteCustomPlugin", plugin), delete_custom_plugin},
+         {writes, needs_to_run_code("kafkaconnect:CreateWorkerConfiguration", any_resource),
           create_worker_configuration},
-         {"DescribeWorkerConfiguration", rest_json, reads,
-          needs("kafkaconnect:DescribeWorkerConfiguration", configuration), describe_worker_configuration},
-         {"ListWorkerConfigurations", rest_json, reads,
-          needs("kafkaconnect:ListWorkerConfigurations", any_resource), list_worker_configurations},
-         {"DeleteWorkerConfiguration", rest_json, writes,
-          needs("kafkaconnect:DeleteWorkerConfiguration", configuration), delete_worker_configuration},
-         {"ListTagsForResource", rest_json, reads, needs("kafkaconnect:ListTagsForResource", tagged),
-          list_connect_tags},
-         {"TagResource", rest_json, writes, needs("kafkaconnect:TagResource", tagged), add_connect_tags},
-         {"UntagResource", rest_json, writes, needs("kafkaconnect:UntagResource", tagged),
-          remove_connect_tags}}};
+         {reads, needs("kafkaconnect:DescribeWorkerConfiguration", configuration),
+          describe_worker_configuration},
+         {reads, needs("kafkaconnect:ListWorkerConfigurations", any_resource), list_worker_configurations},
+         {writes, needs("kafkaconnect:DeleteWorkerConfiguration", configuration),
+          delete_worker_configuration},
+         {reads, needs("kafkaconnect:ListTagsForResource", tagged), list_connect_tags},
+         {writes, needs("kafkaconnect:TagResource", tagged), add_connect_tags},
+         {writes, needs("kafkaconnect:UntagResource", tagged), remove_connect_tags}}};
     std::ranges::move(connector_operations(), std::back_inserter(service.operations));
     return service;
 }

@@ -3,6 +3,7 @@
 
 #include "aws/gateway/service.h"
 #include "aws/gateway/store/account_store.h"
+#include "aws/types/kafkaconnect.h"
 
 namespace gateway::msk_connect {
 
@@ -25,15 +26,16 @@ std::vector<const As*> resources_in(const Call& call, const std::map<std::string
     return found;
 }
 
-/// Returns a new resource with the request's tags. `type` is as in its ARN. Throws if the name is invalid, if
-/// one of `others` has it, or if they exhaust the quota.
-NamedResource new_resource(const Call& call, std::string_view type, const std::string& name,
+/// Completes a `resource` that has a name and a description, and adds the request's tags. `type` is as in its
+/// ARN. Throws if the name is invalid, if one of `others` has it, or if they exhaust the quota.
+NamedResource new_resource(const Call& call, std::string_view type, NamedResource resource,
                            const std::vector<const NamedResource*>& others);
 
 template <class T>
 T& add_resource(const Call& call, std::map<std::string, T>& all, std::string_view type,
-                const std::string& name) {
-    const NamedResource resource = new_resource(call, type, name, resources_in<T, NamedResource>(call, all));
+                const std::string& name, const std::string& description) {
+    const NamedResource resource = new_resource(call, type, {.name = name, .description = description},
+                                                resources_in<T, NamedResource>(call, all));
     T& added = all[resource.arn];
     static_cast<NamedResource&>(added) = resource;
     return added;

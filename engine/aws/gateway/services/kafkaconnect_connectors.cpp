@@ -15,9 +15,10 @@
 namespace gateway::msk_connect {
 namespace {
 
-Connector& connector_of(const Call& call) {
-    Connector& connector = resource_in(call, call.store().connect.connectors, call.text("connectorArn"));
-    if (call.text("currentVersion", connector.current_version) != connector.current_version)
+Connector& connector_of(const Call& call, const std::string& arn,
+                        const aws::Member<std::string>& version = {}) {
+    Connector& connector = resource_in(call, call.store().connect.connectors, arn);
+    if (version.value_or(connector.current_version) != connector.current_version)
         throw_bad_request(
             {}, "currentVersion is not the connector's current version. Get it from DescribeConnector.");
     return connector;
@@ -26,19 +27,18 @@ Connector& connector_of(const Call& call) {
 // ---- Settings
 
 /// Returns the ARN in a reference to a plugin or a worker configuration.
-std::string referenced_arn(const JsonObject& reference, std::string_view member) {
-    if (number_at(reference, "revision") != 1)
-        throw_bad_request({}, fmt::format("{} has only revision 1.", text_at(reference, member)));
-    return text_at(reference, member);
+std::string referenced_arn(const std::string& arn, std::int64_t revision) {
+    if (revision != 1) throw_bad_request({}, fmt::format("{} has only revision 1.", arn));
+    return arn;
 }
 
-std::string requested_plugin(const Call& call, const Connector& connector) {
-    const JsonArray& plugins = array_at(call.in, "plugins");
+std::string requested_plugin(const Call& call, const Connector& connector, const auto& plugins) {
     if (plugins.size() != 1)
         throw_bad_request({}, "Specify exactly one plugin. To use several, put them into one ZIP file.");
+    const auto& reference = *plugins[0].custom_plugin;
     const CustomPlugin& plugin =
         resource_in(call, call.store().connect.plugins,
-                    referenced_arn(object_at(plugins[0].as_object(), "customPlugin"), "customPluginArn"));
+                    referenced_arn(*reference.custom_plugin_arn, *reference.revision));
     if (plugin.state != PluginState::active)
         throw_bad_request({}, fmt::format("The plugin {} is {}. A connector needs an ACTIVE plugin.",
                                           plugin.name, base::enum_name(plugin.state)));
@@ -61,18 +61,23 @@ void check_worker_quota(const Call& call, const Connector& connector, const Capa
                                           workers, quota));
 }
 
-/// Returns the connector's settings with those of the request in their place.
-ConnectorSettings requested_settings(const Call& call, const Connector& connector) {
+/// Returns the connector's settings with those of CreateConnector or UpdateConnector in their place.
+template <class Request>
+ConnectorSettings requested_settings(const Call& call, const Request& in, const Connector& connector) {
     ConnectorSettings settings = connector.settings;
-    if (call.in.contains("capacity")) settings.capacity = {};
+    if constexpr (std::is_same_v<Request, aws::kafkaconnect::CreateConnector>) {
+        settings.config = in.connector_configuration;
+        settings.plugin_arn = requested_plugin(call, connector, in.plugins);
+    } else {
+        if (in.capacity.is_set()) settings.capacity = {};
+        settings.config = in.connector_configuration.value_or(settings.config);
+        if (in.plugins.is_set()) settings.plugin_arn = requested_plugin(call, connector, *in.plugins);
+        if (*in.use_default_worker_configuration) settings.worker_configuration_arn.clear();
+    }
     call.read("capacity", settings.capacity);
-    if (call.in.contains("connectorConfiguration")) settings.config.clear();
-    call.read("connectorConfiguration", settings.config);
-    if (call.in.contains("plugins")) settings.plugin_arn = requested_plugin(call, connector);
-    if (flag_at(call.in, "useDefaultWorkerConfiguration")) settings.worker_configuration_arn.clear();
-    if (call.in.contains("workerConfiguration")) {
-        const std::string arn =
-            referenced_arn(object_at(call.in, "workerConfiguration"), "workerConfigurationArn");
+    if (in.worker_configuration.is_set()) {
+        const auto& reference = *in.worker_configuration;
+        const std::string arn = referenced_arn(*reference.worker_configuration_arn, *reference.revision);
         require_resource(call, arn, call.store().connect.worker_configurations.contains(arn));
         settings.worker_configuration_arn = arn;
     }
@@ -81,22 +86,19 @@ ConnectorSettings requested_settings(const Call& call, const Connector& connecto
     return settings;
 }
 
-JsonObject worker_setting_json(const ConnectorSettings& settings) {
-    JsonObject out, plugin;
-    out["capacity"] = to_json(settings.capacity);
-    plugin["customPlugin"] = JsonObject{{"customPluginArn", settings.plugin_arn}, {"revision", 1}};
-    make_array_at(out, "plugins").push_back(std::move(plugin));
+/// `out` is a WorkerSetting or the description of a connector.
+void add_worker_setting(auto& out, const ConnectorSettings& settings) {
+    out.capacity = from_store<aws::kafkaconnect::CapacityDescription>(settings.capacity);
+    out.plugins.edit().push_back({aws::kafkaconnect::CustomPluginDescription{settings.plugin_arn, 1}});
     if (!settings.worker_configuration_arn.empty())
-        out["workerConfiguration"] =
-            JsonObject{{"workerConfigurationArn", settings.worker_configuration_arn}, {"revision", 1}};
-    return out;
+        out.worker_configuration.edit() = {.revision = 1,
+                                           .worker_configuration_arn = settings.worker_configuration_arn};
 }
 
 // ---- The cluster
 
 /// Returns the ARN of the running cluster that has one of the request's bootstrap servers, and the listener.
-std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& call) {
-    const std::string given = call.text("kafkaCluster.apacheKafkaCluster.bootstrapServers");
+std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& call, const std::string& given) {
     std::set<std::string> addresses;
     for (const std::string& address : base::split(given, ',')) addresses.emplace(base::trimmed(address));
     for (const auto& [arn, entry] : call.store().msk.clusters) {
@@ -113,13 +115,15 @@ std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& cal
                         given));
 }
 
-void resolve_connector_cluster(const Call& call, Connector& connector) {
+void resolve_connector_cluster(const Call& call, const aws::kafkaconnect::CreateConnector& in,
+                               Connector& connector) {
     using api::ListenerKind;
-    connector.uses_iam = call.text("kafkaClusterClientAuthentication.authenticationType") == "IAM";
-    connector.uses_tls = call.text("kafkaClusterEncryptionInTransit.encryptionType") == "TLS";
+    connector.uses_iam = *in.kafka_cluster_client_authentication.authentication_type == "IAM";
+    connector.uses_tls = *in.kafka_cluster_encryption_in_transit.encryption_type == "TLS";
     if (connector.uses_iam && !connector.uses_tls)
         throw_bad_request({}, "IAM authentication needs the encryptionType TLS.");
-    const auto [arn, listener] = find_bootstrap_servers(call);
+    const auto [arn, listener] =
+        find_bootstrap_servers(call, *in.kafka_cluster.apache_kafka_cluster->bootstrap_servers);
     const auto [needed, suffix] = connector.uses_iam   ? std::pair(ListenerKind::iam, "SaslIam")
                                   : connector.uses_tls ? std::pair(ListenerKind::tls, "Tls")
                                                        : std::pair(ListenerKind::plaintext, "");
@@ -138,10 +142,9 @@ void resolve_connector_cluster(const Call& call, Connector& connector) {
 
 /// A subnet in an AZ that the cluster lacks counts as one of the cluster's AZs, because only those can have
 /// faults.
-void resolve_worker_azs(const Call& call, Connector& connector) {
-    const JsonObject& vpc = object_at(call.in, "kafkaCluster.apacheKafkaCluster.vpc");
-    const std::vector<std::string> subnets = texts_at(vpc, "subnets");
-    resolve_network(call, subnets, texts_at(vpc, "securityGroups"));
+void resolve_worker_azs(const Call& call, const aws::kafkaconnect::Vpc& vpc, Connector& connector) {
+    const std::vector<std::string>& subnets = *vpc.subnets;
+    resolve_network(call, subnets, *vpc.security_groups);
     const auto& azs = call.gateway.reconciler(connector.cluster_arn)->rows().cluster.layout.azs;
     const std::vector<std::string> zones = zone_ids_of(call, subnets);
     const auto indexes = call.store().ec2.all_subnet_azs();
@@ -154,66 +157,72 @@ void resolve_worker_azs(const Call& call, Connector& connector) {
 
 // ---- Connectors
 
-JsonObject connector_json(const Connector& connector) {
-    JsonObject out = connector.request;
-    base::merge(out, worker_setting_json(connector.settings));
-    base::merge(out, {{"connectorArn", connector.arn},
-                      {"connectorName", connector.name},
-                      {"connectorDescription", connector.description},
-                      {"connectorState", connector.state()},
-                      {"creationTime", connector.creation_time},
-                      {"currentVersion", connector.current_version}});
+template <class Summary>
+Summary connector_summary(const Connector& connector) {
+    auto out = from_store<Summary>(connector.request);
+    add_worker_setting(out, connector.settings);
+    out.connector_arn = connector.arn;
+    out.connector_name = connector.name;
+    out.connector_description = connector.description;
+    out.connector_state = connector.state();
+    out.creation_time = stored_time(connector.creation_time);
+    out.current_version = connector.current_version;
     return out;
 }
 
-JsonObject create_connector(Call& call) {
-    Connector& connector =
-        add_resource(call, call.store().connect.connectors, "connector", call.text("connectorName"));
-    connector.role_arn = check_service_role(call, call.text("serviceExecutionRoleArn"),
-                                            "kafkaconnect.amazonaws.com", connector.arn);
+aws::kafkaconnect::CreateConnector::Response create_connector(Call& call,
+                                                              const aws::kafkaconnect::CreateConnector& in) {
+    Connector& connector = add_resource(call, call.store().connect.connectors, "connector", in.connector_name,
+                                        *in.connector_description);
+    connector.role_arn =
+        check_service_role(call, in.service_execution_role_arn, "kafkaconnect.amazonaws.com", connector.arn);
     connector.request =
         only(call.in, {"kafkaCluster", "kafkaClusterClientAuthentication", "kafkaClusterEncryptionInTransit",
                        "kafkaConnectVersion", "logDelivery", "serviceExecutionRoleArn"});
-    connector.request["networkType"] = call.text("networkType", "IPV4");
-    if (const std::string version = call.text("kafkaConnectVersion");
-        call.is_strict() && version != "2.7.1" && version != "3.7.x")
+    connector.request["networkType"] = in.network_type.value_or("IPV4");
+    if (call.is_strict() && in.kafka_connect_version != "2.7.1" && in.kafka_connect_version != "3.7.x")
         throw_bad_request({}, "kafkaConnectVersion must be 2.7.1 or 3.7.x.");
     connector.current_version = 'C' + random_id(13);
-    connector.settings = requested_settings(call, connector);
-    resolve_connector_cluster(call, connector);
-    resolve_worker_azs(call, connector);
+    connector.settings = requested_settings(call, in, connector);
+    resolve_connector_cluster(call, in, connector);
+    resolve_worker_azs(call, *in.kafka_cluster.apache_kafka_cluster->vpc, connector);
     call.read("logDelivery.workerLogDelivery", connector.logs);
     resolve_log_destinations(call, connector.logs);
-    return only(connector_json(connector), {"connectorArn", "connectorName", "connectorState"});
+    return {.connector_arn = connector.arn,
+            .connector_name = connector.name,
+            .connector_state = connector.state()};
 }
 
-JsonObject describe_connector(Call& call) {
-    const Connector& connector = connector_of(call);
-    JsonObject out = connector_json(connector);
-    out["connectorConfiguration"] = to_json(connector.settings.config);
+auto describe_connector(Call& call, const aws::kafkaconnect::DescribeConnector& in) {
+    const Connector& connector = connector_of(call, in.connector_arn);
+    auto out = connector_summary<aws::kafkaconnect::DescribeConnector::Response>(connector);
+    out.connector_configuration = connector.settings.config;
     if (const Problem problem = call.gateway.connectors().problem(connector))
-        out["stateDescription"] = to_json(problem);
+        out.state_description = from_store<aws::kafkaconnect::StateDescription>(problem);
     return out;
 }
 
-JsonObject list_connectors(Call& call) {
-    JsonArray all;
+JsonObject list_connectors(Call& call, const aws::kafkaconnect::ListConnectors& in) {
+    std::vector<aws::kafkaconnect::ConnectorSummary> all;
     for (const Connector* connector :
-         resources_in(call, call.store().connect.connectors, call.text("connectorNamePrefix")))
-        all.push_back(connector_json(*connector));
-    return call.page("connectors", all);
+         resources_in(call, call.store().connect.connectors, *in.connector_name_prefix))
+        all.push_back(connector_summary<aws::kafkaconnect::ConnectorSummary>(*connector));
+    return call.page(aws::kafkaconnect::ListConnectors::Response{.connectors = all});
 }
 
-JsonObject delete_connector(Call& call) {
-    Connector& connector = connector_of(call);
+aws::kafkaconnect::DeleteConnector::Response delete_connector(Call& call,
+                                                              const aws::kafkaconnect::DeleteConnector& in) {
+    Connector& connector = connector_of(call, in.connector_arn, in.current_version);
     connector.phase = ConnectorPhase::deleting;
-    return {{"connectorArn", connector.arn}, {"connectorState", connector.state()}};
+    return {.connector_arn = connector.arn, .connector_state = connector.state()};
 }
 
 // ---- Operations
 
-JsonObject start_operation(const Call& call, std::string_view required_state, ConnectorOperation operation) {
-    Connector& connector = connector_of(call);
+template <class Request>
+typename Request::Response start_operation(const Call& call, const Request& in,
+                                           std::string_view required_state, ConnectorOperation operation) {
+    Connector& connector = connector_of(call, in.connector_arn);
     if (connector.state() != required_state)
         throw_bad_request({}, fmt::format("The connector is {}, but {} needs the state {}.",
                                           connector.state(), call.operation->name, required_state));
@@ -222,61 +231,62 @@ JsonObject start_operation(const Call& call, std::string_view required_state, Co
                     iam::account_id, connector.name, connector.id(), random_uuid());
     operation.creation_time = iam::iso_time(call.now);
     begin_connector_operation(connector, operation);
-    return {{"connectorArn", connector.arn}, {"connectorOperationArn", operation.arn}};
+    return {.connector_arn = connector.arn, .connector_operation_arn = operation.arn};
 }
 
-JsonObject update_connector(Call& call) {
-    Connector& connector = connector_of(call);
-    const bool uses_default = flag_at(call.in, "useDefaultWorkerConfiguration"),
-               skips_validation = flag_at(call.in, "skipHealthValidation"),
-               of_workers =
-                   uses_default || !only(call.in, {"capacity", "plugins", "workerConfiguration"}).empty();
-    if (of_workers == call.in.contains("connectorConfiguration"))
+auto update_connector(Call& call, const aws::kafkaconnect::UpdateConnector& in) {
+    Connector& connector = connector_of(call, in.connector_arn, in.current_version);
+    const bool uses_default = *in.use_default_worker_configuration,
+               skips_validation = *in.skip_health_validation,
+               of_workers = uses_default || in.capacity.is_set() || in.plugins.is_set() ||
+                            in.worker_configuration.is_set();
+    if (of_workers == in.connector_configuration.is_set())
         throw_bad_request({}, "Specify either connectorConfiguration or a worker setting: capacity, plugins "
                               "or the worker configuration.");
-    if (uses_default && call.in.contains("workerConfiguration"))
+    if (uses_default && in.worker_configuration.is_set())
         throw_bad_request({}, "Specify either workerConfiguration or useDefaultWorkerConfiguration.");
     if (connector.paused && !skips_validation)
         throw_bad_request({}, "To update a paused connector, set skipHealthValidation.");
-    JsonObject out = start_operation(
-        call, connector.paused ? "PAUSED" : "RUNNING",
+    auto out = start_operation(
+        call, in, connector.paused ? "PAUSED" : "RUNNING",
         {.type = of_workers ? ConnectorOperationType::update_workers : ConnectorOperationType::update_config,
          .skips_validation = skips_validation,
-         .target = requested_settings(call, connector)});
+         .target = requested_settings(call, in, connector)});
     connector.current_version = 'C' + random_id(13);
-    out["connectorState"] = connector.state();
+    out.connector_state = connector.state();
     return out;
 }
 
-JsonObject pause_connector(Call& call) {
-    return start_operation(call, "RUNNING", {.type = ConnectorOperationType::pause});
+auto pause_connector(Call& call, const aws::kafkaconnect::PauseConnector& in) {
+    return start_operation(call, in, "RUNNING", {.type = ConnectorOperationType::pause});
 }
 
-JsonObject resume_connector(Call& call) {
-    return start_operation(call, "PAUSED", {.type = ConnectorOperationType::resume});
+auto resume_connector(Call& call, const aws::kafkaconnect::ResumeConnector& in) {
+    return start_operation(call, in, "PAUSED", {.type = ConnectorOperationType::resume});
 }
 
-JsonObject restart_connector(Call& call) {
+auto restart_connector(Call& call, const aws::kafkaconnect::RestartConnector& in) {
     return start_operation(
-        call, "RUNNING",
-        {.type = ConnectorOperationType::restart, .only_failed_tasks = flag_at(call.in, "onlyFailedTasks")});
+        call, in, "RUNNING",
+        {.type = ConnectorOperationType::restart, .only_failed_tasks = *in.only_failed_tasks});
 }
 
-JsonObject connector_operation_json(const ConnectorOperation& operation) {
-    JsonObject out{{"connectorOperationArn", operation.arn},
-                   {"connectorOperationType", base::enum_name(operation.type)},
-                   {"connectorOperationState", operation.state()},
-                   {"creationTime", operation.creation_time}};
-    if (!operation.end_time.empty()) out["endTime"] = operation.end_time;
+template <class Summary>
+Summary connector_operation_summary(const ConnectorOperation& operation) {
+    Summary out{.connector_operation_arn = operation.arn};
+    out.connector_operation_type = base::enum_name(operation.type);
+    out.connector_operation_state = operation.state();
+    out.creation_time = stored_time(operation.creation_time);
+    if (!operation.end_time.empty()) out.end_time = stored_time(operation.end_time);
     return out;
 }
 
-JsonObject update_details_json(const ConnectorOperation& operation) {
+void add_update_details(aws::kafkaconnect::DescribeConnectorOperation::Response& out,
+                        const ConnectorOperation& operation) {
     const bool is_complete = operation.progress == Progress::complete;
     const char* const later = operation.failure ? "CANCELLED" : is_complete ? "COMPLETED" : "PENDING";
-    JsonArray steps;
     const auto add = [&](std::string_view type, const char* state) {
-        steps.push_back(JsonObject{{"stepType", type}, {"stepState", state}});
+        out.operation_steps.edit().push_back({.step_type = type, .step_state = state});
     };
     add("INITIALIZE_UPDATE", "COMPLETED");
     add(base::enum_name(operation.type), operation.failure ? "FAILED"
@@ -284,63 +294,55 @@ JsonObject update_details_json(const ConnectorOperation& operation) {
                                                            : "IN_PROGRESS");
     if (!operation.skips_validation) add("VALIDATE_UPDATE", later);
     add("FINALIZE_UPDATE", later);
-    if (operation.type == ConnectorOperationType::update_config)
-        return {{"operationSteps", steps},
-                {"originConnectorConfiguration", to_json(operation.origin.config)},
-                {"targetConnectorConfiguration", to_json(operation.target.config)}};
-    return {{"operationSteps", steps},
-            {"originWorkerSetting", worker_setting_json(operation.origin)},
-            {"targetWorkerSetting", worker_setting_json(operation.target)}};
+    if (operation.type == ConnectorOperationType::update_config) {
+        out.origin_connector_configuration = operation.origin.config;
+        out.target_connector_configuration = operation.target.config;
+    } else {
+        add_worker_setting(out.origin_worker_setting.edit(), operation.origin);
+        add_worker_setting(out.target_worker_setting.edit(), operation.target);
+    }
 }
 
-JsonObject describe_connector_operation(Call& call) {
-    const std::string arn = call.text("connectorOperationArn");
+auto describe_connector_operation(Call& call, const aws::kafkaconnect::DescribeConnectorOperation& in) {
+    const std::string& arn = in.connector_operation_arn;
     for (const Connector* connector : resources_in(call, call.store().connect.connectors)) {
         const auto found = std::ranges::find(connector->operations, arn, &ConnectorOperation::arn);
         if (found == connector->operations.end()) continue;
-        JsonObject out = connector_operation_json(*found);
-        out["connectorArn"] = connector->arn;
-        if (found->failure) out["errorInfo"] = to_json(found->failure);
-        if (found->is_update()) base::merge(out, update_details_json(*found));
+        auto out =
+            connector_operation_summary<aws::kafkaconnect::DescribeConnectorOperation::Response>(*found);
+        out.connector_arn = connector->arn;
+        if (found->failure) out.error_info = from_store<aws::kafkaconnect::StateDescription>(found->failure);
+        if (found->is_update()) add_update_details(out, *found);
         return out;
     }
     throw_not_found({}, fmt::format("The operation {} does not exist.", arn));
 }
 
-JsonObject list_connector_operations(Call& call) {
-    JsonArray all;
-    for (const ConnectorOperation& operation : connector_of(call).operations)
-        all.insert(all.begin(), connector_operation_json(operation));
-    return call.page("connectorOperations", all);
+JsonObject list_connector_operations(Call& call, const aws::kafkaconnect::ListConnectorOperations& in) {
+    std::vector<aws::kafkaconnect::ConnectorOperationSummary> all;
+    for (const ConnectorOperation& operation : connector_of(call, in.connector_arn).operations)
+        all.insert(all.begin(),
+                   connector_operation_summary<aws::kafkaconnect::ConnectorOperationSummary>(operation));
+    return call.page(aws::kafkaconnect::ListConnectorOperations::Response{.connector_operations = all});
 }
 
 } // namespace
 
 std::vector<Operation> connector_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource connector{Resource::Type::arn, "connectorArn"},
         operation{Resource::Type::arn, "connectorOperationArn"};
-    return {{"CreateConnector", rest_json, writes,
-             needs_to_run_code("kafkaconnect:CreateConnector", any_resource), create_connector},
-            {"DescribeConnector", rest_json, reads, needs("kafkaconnect:DescribeConnector", connector),
-             describe_connector},
-            {"ListConnectors", rest_json, reads, needs("kafkaconnect:ListConnectors", any_resource),
-             list_connectors},
-            {"DeleteConnector", rest_json, writes, needs("kafkaconnect:DeleteConnector", connector),
-             delete_connector},
-            {"UpdateConnector", rest_json, writes,
-             needs_to_run_code("kafkaconnect:UpdateConnector", connector), update_connector},
-            {"PauseConnector", rest_json, writes, needs("kafkaconnect:PauseConnector", connector),
-             pause_connector},
-            {"ResumeConnector", rest_json, writes, needs("kafkaconnect:ResumeConnector", connector),
-             resume_connector},
-            {"RestartConnector", rest_json, writes, needs("kafkaconnect:RestartConnector", connector),
-             restart_connector},
-            {"DescribeConnectorOperation", rest_json, reads,
-             needs("kafkaconnect:DescribeConnectorOperation", operation), describe_connector_operation},
-            {"ListConnectorOperations", rest_json, reads,
-             needs("kafkaconnect:ListConnectorOperations", connector), list_connector_operations}};
+    return {
+        {writes, needs_to_run_code("kafkaconnect:CreateConnector", any_resource), create_connector},
+        {reads, needs("kafkaconnect:DescribeConnector", connector), describe_connector},
+        {reads, needs("kafkaconnect:ListConnectors", any_resource), list_connectors},
+        {writes, needs("kafkaconnect:DeleteConnector", connector), delete_connector},
+        {writes, needs_to_run_code("kafkaconnect:UpdateConnector", connector), update_connector},
+        {writes, needs("kafkaconnect:PauseConnector", connector), pause_connector},
+        {writes, needs("kafkaconnect:ResumeConnector", connector), resume_connector},
+        {writes, needs("kafkaconnect:RestartConnector", connector), restart_connector},
+        {reads, needs("kafkaconnect:DescribeConnectorOperation", operation), describe_connector_operation},
+        {reads, needs("kafkaconnect:ListConnectorOperations", connector), list_connector_operations}};
 }
 
 } // namespace gateway::msk_connect

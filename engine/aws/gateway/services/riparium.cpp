@@ -1,5 +1,6 @@
 // Riparium's own service, for what AWS has no API for: account settings, adopting clusters created in the UI,
 // policy linting, export and import. Cost estimates are in riparium_cost.cpp.
+#include "aws/types/riparium.h"
 #include "api/acl_text.h"
 #include "api/analysis/reach.h"
 #include "api/commands/config_commands.h"
@@ -19,6 +20,7 @@
 #include "aws/msk/description.h"
 #include "aws/msk/export.h"
 #include "aws/msk/import.h"
+#include "aws/types/kafka.h"
 #include "base/assert.h"
 #include "base/enum_names.h"
 #include "kafka/iam/cluster_access.h"
@@ -35,47 +37,40 @@
 namespace gateway {
 namespace {
 
-JsonObject get_account(Call& call) {
-    JsonObject out{{"endpoint", call.gateway.endpoint()},
-                   {"folder", call.gateway.options().folder.string()},
-                   {"anyCredentials", call.gateway.identity_store().any_credentials},
-                   {"notes", JsonArray()}};
-    out["upstream"] = JsonObject{{"url", call.gateway.upstream().url()},
-                                 {"available", call.gateway.upstream().is_available()}};
+auto get_account(Call& call, const aws::riparium::GetAccount&) {
+    auto out = from_store<aws::riparium::GetAccount::Response>(call.store().settings);
+    out.endpoint = call.gateway.endpoint();
+    out.folder = call.gateway.options().folder.string();
+    out.any_credentials = call.gateway.identity_store().any_credentials;
+    out.upstream.edit() = {call.gateway.upstream().url(), call.gateway.upstream().is_available()};
+    auto& notes = out.notes.edit();
     for (const JournalNote& note : call.store().journal.notes)
-        make_array_at(out, "notes").push_back(to_json(note));
-    base::merge(out, to_json(call.store().settings));
+        notes.push_back(from_store<aws::riparium::Note>(note));
     for (const msk::BrokerType& type : msk::broker_types())
-        make_array_at(out, "instanceTypes")
-            .push_back(JsonObject{{"name", type.name},
-                                  {"vcpus", type.vcpus},
-                                  {"memoryGib", type.memory_gib},
-                                  {"partitions", type.recommended_partitions}});
+        out.instance_types.edit().push_back(
+            {type.name, type.vcpus, type.memory_gib, type.recommended_partitions});
     for (const iam::ClusterAction& action : iam::cluster_actions())
-        make_array_at(out, "actions")
-            .push_back(
-                JsonObject{{"name", action.name}, {"resource", iam::arn_resource_type(action.resource)}});
+        out.actions.edit().push_back({action.name, iam::arn_resource_type(action.resource)});
     return out;
 }
 
-JsonObject put_settings(Call& call) {
-    if (flag_at(call.in, "anyCredentials") && !call.gateway.is_local())
+void put_settings(Call& call, const aws::riparium::PutSettings& in) {
+    if (*in.any_credentials && !call.gateway.is_local())
         throw_api_error(
             "ValidationException",
             "Unknown access keys cannot act as the root when the endpoint is reachable from other machines.");
     call.require_valid(call.store().change_settings(call.in));
-    return {};
 }
 
-JsonObject put_endpoint(Call& call) {
+aws::riparium::PutEndpoint::Response put_endpoint(Call& call, const aws::riparium::PutEndpoint& in) {
     if (!call.by_owner)
         throw ApiError{403,
                        "AccessDeniedException",
                        "The endpoint can be enabled or disabled only in the Riparium window.",
                        {}};
-    if (const auto done = call.gateway.set_listening(flag_at(call.in, "enabled")); !done)
+    if (const auto done = call.gateway.set_listening(in.enabled); !done)
         throw_api_error("ValidationException", done.error().detail);
-    return {{"endpoint", call.gateway.endpoint()}};
+    return {.endpoint = call.gateway.endpoint()};
 }
 
 /// Adopting another account's cluster would replace its identities and policies with ours.
@@ -119,24 +114,25 @@ std::string unused_cluster_name(const MskStore& store, const std::string& stem) 
 }
 
 /// Returns the ARN of the cluster in a folder, adding the cluster to the account if needed.
-JsonObject adopt_cluster(Call& call) {
+aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::riparium::AdoptCluster& in) {
     if (!call.by_owner)
         throw ApiError{
             403, "AccessDeniedException", "Folders can be specified only from the Riparium window.", {}};
-    const std::string folder = call.text("folder"), document = call.text("document");
+    const std::string folder = in.folder, document = in.document;
     if (const std::string arn = confirm_cluster_membership(call, folder); !arn.empty())
-        return {{"clusterArn", arn}};
+        return {.cluster_arn = arn};
     reject_foreign_cluster(call, folder);
     const auto layout =
         document == folder ? local::load_stored_layout(folder) : local::load_document(document);
     if (!layout) throw_api_error("ValidationException", layout.error().detail);
     std::string stem = layout->name.substr(0, 60);
     std::ranges::replace(stem, '_', '-');
-    JsonObject request{{"kafkaVersion", msk::newest_version}};
-    make_at(request, msk::instance_type_path) = "kafka.m5.large";
+    aws::kafka::ProvisionedRequest request{.kafka_version = msk::newest_version};
+    auto& brokers = request.broker_node_group_info.edit();
+    brokers.instance_type = "kafka.m5.large";
     for (std::size_t az = 0; az < layout->azs.size(); ++az)
-        make_array_at(request, msk::subnets_path).emplace_back(fmt::format("subnet-{:017}", az + 1));
-    msk::Provisioned provisioned = msk::provisioned_from_request(std::move(request), call.region).value();
+        brokers.client_subnets.edit().push_back(fmt::format("subnet-{:017}", az + 1));
+    msk::Provisioned provisioned = msk::provisioned_from_request(to_json(request), call.region).value();
     msk::update_from_layout(provisioned, *layout);
     Cluster& cluster =
         add_cluster_entry(call, unused_cluster_name(call.store().msk, stem), msk::ClusterType::provisioned);
@@ -146,26 +142,24 @@ JsonObject adopt_cluster(Call& call) {
     cluster.folder = folder;
     cluster.document = document;
     local::ApprovalStore().grant(adoption_approval(call.gateway.options().folder, cluster));
-    return {{"clusterArn", cluster.info.arn}};
+    return {.cluster_arn = cluster.info.arn};
 }
 
 /// Removes the cluster in a folder from the account. Unlike kafka:DeleteCluster, it touches none of its
 /// files.
-JsonObject forget_cluster(Call& call) {
+void forget_cluster(Call& call, const aws::riparium::ForgetCluster& in) {
     if (!call.by_owner)
         throw ApiError{403, "AccessDeniedException", "Only the account's owner can forget a cluster.", {}};
-    const std::string folder = call.text("folder");
     std::vector<std::string> arns;
     for (const auto& [arn, cluster] : call.store().msk.clusters)
-        if (cluster.folder == folder) arns.push_back(arn);
+        if (cluster.folder == in.folder) arns.push_back(arn);
     for (const std::string& arn : arns) call.store().erase_cluster(arn);
-    return {};
 }
 
 /// Starts a FAILED cluster again. On AWS such a cluster can only be deleted, but here the cause is usually
 /// temporary, such as an address range that another process was using.
-JsonObject restart_cluster(Call& call) {
-    Cluster& cluster = cluster_of(call);
+aws::riparium::RestartCluster::Response restart_cluster(Call& call, const aws::riparium::RestartCluster& in) {
+    Cluster& cluster = cluster_of(call, in.cluster_arn);
     const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
     if (state != msk::ClusterState::failed)
         throw_api_error("ValidationException",
@@ -181,35 +175,38 @@ JsonObject restart_cluster(Call& call) {
     if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn))
         reconciler->request_restart();
     call.gateway.schedule_reconcile(); // The store may be unchanged, which triggers no pass.
-    return {{"clusterArn", cluster.info.arn}};
+    return {.cluster_arn = cluster.info.arn};
 }
 
 /// Lists users and roles with their policies, but without secret keys.
-JsonObject list_all_identities(Call& call) {
-    JsonArray all;
+aws::riparium::ListIdentities::Response list_all_identities(Call& call,
+                                                            const aws::riparium::ListIdentities&) {
+    std::vector<aws::riparium::Identity> all;
     for (const bool users : {true, false})
         for (const auto& [name, identity] : users ? call.store().iam.users : call.store().iam.roles) {
-            JsonObject one = only(to_json(identity), {"policies", "attached", "trust"});
-            base::merge(one, {{"name", name},
-                              {"kind", users ? "User" : "Role"},
-                              {"arn", call.store().iam.arn_of(users ? "user" : "role", name)}});
-            for (const auto& [id, secret] : identity.access_keys) make_array_at(one, "keys").emplace_back(id);
+            aws::riparium::Identity one{.name = name, .kind = users ? "User" : "Role"};
+            one.arn = call.store().iam.arn_of(users ? "user" : "role", name);
+            if (!identity.inline_policies.empty()) one.policies = identity.inline_policies;
+            if (!identity.attached_policies.empty()) one.attached = identity.attached_policies;
+            if (!identity.trust_policy.empty()) one.trust = identity.trust_policy;
+            for (const auto& [id, secret] : identity.access_keys) one.keys.edit().push_back(id);
             all.push_back(std::move(one));
         }
-    return {{"identities", all}};
+    return {.identities = all};
 }
 
-JsonObject check_policy(Call& call) {
-    const auto policy = iam::Policy::parse(call.text("policy"), iam::Policy::Kind::identity);
-    if (!policy) return {{"error", policy.error().detail}};
-    return {{"advice", base::array_of(iam::lint_policy(*policy))}};
+aws::riparium::CheckPolicy::Response check_policy(Call&, const aws::riparium::CheckPolicy& in) {
+    const auto policy = iam::Policy::parse(in.policy, iam::Policy::Kind::identity);
+    if (!policy) return {.error = policy.error().detail};
+    return {.advice = iam::lint_policy(*policy)};
 }
 
-JsonObject policy_template(Call& call) {
+aws::riparium::GetPolicyTemplate::Response policy_template(Call& call,
+                                                           const aws::riparium::GetPolicyTemplate& in) {
     constexpr std::string_view uses[] = {"producer", "consumer", "admin"};
-    return {{"policy", iam::build_policy_template(
-                           *base::parse_enum<iam::PolicyTemplateKind>(uses, call.text("use")),
-                           cluster_of(call).info.arn, call.text("topics", "*"), call.text("groups", "*"))}};
+    return {.policy = iam::build_policy_template(*base::parse_enum<iam::PolicyTemplateKind>(uses, in.use),
+                                                 cluster_of(call, in.cluster_arn).info.arn,
+                                                 in.topics.value_or("*"), in.groups.value_or("*"))};
 }
 
 msk::Properties settings_from_sources(const api::ResponseBody& response,
@@ -239,21 +236,21 @@ void keep_exportable_settings(msk::ExportModel& plan, const msk::ClusterInfo& in
 
 /// An export reveals users, ACLs, quotas, topics and configurations, so the caller needs the permissions that
 /// a Kafka client would need to read them.
-void authorize_export(const Call& call, const api::RowStore& rows) {
+void authorize_export(const Call& call, const Cluster& cluster, const api::RowStore& rows) {
     using enum wire::AclOperation;
     for (const auto operation : {unknown, describe})
         require_cluster_action(call, wire::ResourceType::cluster, operation);
-    if (!cluster_of(call).info.serverless)
-        require_cluster_action(call, wire::ResourceType::cluster, describe_configs);
+    if (!cluster.info.serverless) require_cluster_action(call, wire::ResourceType::cluster, describe_configs);
     for (const auto& [key, topic] : rows.topics)
         if (!topic.internal && may_describe(call, topic.name))
             require_cluster_action(call, wire::ResourceType::topic, describe_configs, topic.name);
 }
 
-JsonObject export_cluster(Call& call) {
-    ClusterReconciler& reconciler = running_reconciler(call, cluster_of(call));
-    authorize_export(call, reconciler.rows());
-    const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster_of(call));
+JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
+    const Cluster& cluster = cluster_of(call, in.cluster_arn);
+    ClusterReconciler& reconciler = running_reconciler(call, cluster);
+    authorize_export(call, cluster, reconciler.rows());
+    const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     msk::ExportModel plan{.request = msk::request_of(info)};
     Call::ClusterRequests requests{{&reconciler, api::DescribeUsers()},
                                    {&reconciler, api::DescribeAcls()},
@@ -274,9 +271,10 @@ JsonObject export_cluster(Call& call) {
         plan.remarks.emplace_back("The volumes are encrypted with a local key. Specify one of your KMS keys "
                                   "for encryption at rest, or MSK uses an AWS managed key.");
     plan.settings = reconciler.rows().cluster.layout.broker_config;
+    const msk::Tool tool = *base::parse_enum<msk::Tool>(msk::tool_names, in.tool);
     return call.send_command(
         std::move(requests),
-        [plan, info, first_topic](Call& again, const Call::ClusterResponses& responses) mutable {
+        [plan, info, first_topic, tool](Call& again, const Call::ClusterResponses& responses) mutable {
             for (const api::ResponseBody& response : responses)
                 if (const auto* failed = response.get_if<api::Failed>())
                     throw ApiError{409, "ClusterConnectivityException", failed->detail, {}};
@@ -298,31 +296,31 @@ JsonObject export_cluster(Call& call) {
             for (std::size_t i = 0; i < plan.topics.size(); ++i)
                 plan.topics[i].configs =
                     settings_from_sources(responses[first_topic + i], {api::ConfigSource::topic});
-            JsonObject out{
-                {"text",
-                 msk::export_text(*base::parse_enum<msk::Tool>(msk::tool_names, again.text("tool")), plan)}};
+            aws::riparium::ExportCluster::Response out{.text = msk::export_text(tool, plan)};
             if (const auto violation =
                     info.provisioned ? msk::validate_provisioned(*info.provisioned) : std::nullopt)
-                out["objection"] = violation->message;
-            return out;
+                out.objection = violation->message;
+            return again.encode(out);
         });
 }
 
-JsonObject import_cluster(Call& call) {
+aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::riparium::ImportCluster& in) {
     require_api_action(call, "kafka:CreateClusterV2");
-    const auto imported = msk::import_text(call.text("text"));
+    const auto imported = msk::import_text(in.text);
     if (!imported) throw_api_error("ValidationException", imported.error().detail);
-    JsonObject request = validate_as("kafka", "CreateClusterV2", imported->request, "ValidationException");
+    aws::kafka::CreateClusterV2 request;
+    call.require_valid(base::read_json(
+        validate_as("kafka", "CreateClusterV2", imported->request, "ValidationException"), request, {}));
     const Service& kafka = service_by_name("kafka");
     check_unsupported_parameters(call, kafka, kafka.operation("CreateClusterV2"), imported->request);
-    const std::string name = text_at(request, "clusterName");
-    request["clusterName"] = unused_cluster_name(call.store().msk, name);
-    if (!imported->settings.empty() && request.contains("provisioned")) {
+    const std::string name = request.cluster_name;
+    request.cluster_name = unused_cluster_name(call.store().msk, name);
+    if (!imported->settings.empty() && request.provisioned.is_set()) {
         require_api_action(call, "kafka:CreateConfiguration");
-        const std::string arn =
-            create_configuration(call, fmt::format("{}-{}", name.substr(0, 56), random_id(6)),
-                                 msk::print_properties(imported->settings));
-        make_at(request, "provisioned.configurationInfo") = {{"arn", arn}, {"revision", 1}};
+        const Configuration& configuration = create_configuration(
+            call, {.name = fmt::format("{}-{}", name.substr(0, 56), random_id(6)),
+                   .server_properties = encode_blob(msk::print_properties(imported->settings))});
+        request.provisioned.edit().configuration_info.edit() = {.arn = configuration.arn, .revision = 1};
     }
     Cluster& cluster = create_cluster(call, request);
     RIPARIUM_ASSERT(cluster.work, "a new cluster has pending work");
@@ -341,9 +339,7 @@ JsonObject import_cluster(Call& call) {
     }
     if (!imported->acls.empty()) cluster.work->acls = api::acl_list(imported->acls);
     for (const std::string& guess : imported->warnings) call.add_note(guess);
-    return {{"clusterArn", cluster_arn},
-            {"document", cluster.document},
-            {"guesses", base::array_of(imported->warnings)}};
+    return {.cluster_arn = cluster_arn, .document = cluster.document, .guesses = imported->warnings};
 }
 
 /// Lists the pipelines of all regions.
@@ -359,26 +355,21 @@ JsonObject describe_pipelines(Call& call) {
 Service riparium_service() {
     using enum Protocols;
     using enum Effect;
-    Service service{
-        "riparium",
-        "ValidationException",
-        {{"GetAccount", aws_json, reads, needs("riparium:GetAccount", any_resource), get_account},
-         {"PutSettings", aws_json, writes, needs("riparium:PutSettings", any_resource), put_settings},
-         {"PutEndpoint", aws_json, writes, needs("riparium:PutEndpoint", any_resource), put_endpoint},
-         {"AdoptCluster", aws_json, writes, needs("riparium:AdoptCluster", any_resource), adopt_cluster},
-         {"ForgetCluster", aws_json, writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
-         {"RestartCluster", aws_json, writes, needs("riparium:RestartCluster", cluster_resource),
-          restart_cluster},
-         {"ListIdentities", aws_json, reads, needs("riparium:ListIdentities", any_resource),
-          list_all_identities},
-         {"DescribePipelines", aws_json, reads, needs("riparium:DescribePipelines", any_resource),
-          describe_pipelines},
-         {"CheckPolicy", aws_json, reads, needs("riparium:CheckPolicy", any_resource), check_policy},
-         {"GetPolicyTemplate", aws_json, reads, needs("riparium:GetPolicyTemplate", cluster_resource),
-          policy_template},
-         {"ExportCluster", aws_json, reads, needs("riparium:ExportCluster", cluster_resource),
-          export_cluster},
-         {"ImportCluster", aws_json, writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+    Service service{"riparium",
+                    "ValidationException",
+                    {{reads, needs("riparium:GetAccount", any_resource), get_account},
+                     {writes, needs("riparium:PutSettings", any_resource), put_settings},
+                     {writes, needs("riparium:PutEndpoint", any_resource), put_endpoint},
+                     {writes, needs("riparium:AdoptCluster", any_resource), adopt_cluster},
+                     {writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
+                     {writes, needs("riparium:RestartCluster", cluster_resource), restart_cluster},
+                     {reads, needs("riparium:ListIdentities", any_resource), list_all_identities},
+                     {"DescribePipelines", aws_json, reads, needs("riparium:DescribePipelines", any_resource),
+                      describe_pipelines},
+                     {reads, needs("riparium:CheckPolicy", any_resource), check_policy},
+                     {reads, needs("riparium:GetPolicyTemplate", cluster_resource), policy_template},
+                     {reads, needs("riparium:ExportCluster", cluster_resource), export_cluster},
+                     {writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
     std::ranges::move(upstream_operations(), std::back_inserter(service.operations));
     std::ranges::move(function_operations(), std::back_inserter(service.operations));
     std::ranges::move(component_operations(), std::back_inserter(service.operations));

@@ -4,6 +4,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/msk/cost_report.h"
+#include "aws/types/riparium.h"
 #include "base/assert.h"
 #include "kafka/iam/times.h"
 
@@ -16,52 +17,45 @@ msk::Rates rates_of(const Call& call) {
     return msk::rates_with(call.store().rates.prices);
 }
 
-JsonObject get_rates(Call& call) {
+aws::riparium::GetRates::Response get_rates(Call& call, const aws::riparium::GetRates&) {
     const msk::Rates rates = rates_of(call);
-    JsonArray all;
+    std::vector<aws::riparium::Rate> all;
     for (const msk::ListPrice& price : msk::list_prices()) {
         const double rate = rates.at(std::string(price.item));
         const bool is_edited = rate != price.rate;
         const std::string date = is_edited           ? call.store().rates.date
                                  : price.is_official ? msk::price_list_date
                                                      : msk::secondary_prices_date;
-        all.push_back(JsonObject{{"item", price.item},
-                                 {"rate", rate},
-                                 {"date", date},
-                                 {"source", is_edited           ? "EDITED"
-                                            : price.is_official ? "PRICE_LIST"
-                                                                : "SECONDARY"}});
+        const char* const source = is_edited ? "EDITED" : price.is_official ? "PRICE_LIST" : "SECONDARY";
+        all.push_back({.item = price.item, .rate = rate, .date = date, .source = source});
     }
-    return {{"date", msk::price_list_date}, {"region", msk::price_list_region}, {"rates", all}};
+    return {.date = msk::price_list_date, .region = msk::price_list_region, .rates = all};
 }
 
 /// Omitting `rate` restores the list price.
-JsonObject put_rate(Call& call) {
-    const std::string item = call.text("item");
-    const auto rate = base::real_at(call.in, "rate");
+void put_rate(Call& call, const aws::riparium::PutRate& in) {
+    const auto& [item, rate] = in;
     if (!msk::default_rates().contains(item))
         throw_api_error("ValidationException", fmt::format("Unknown price item: {}.", item));
-    if (rate && (*rate < 0 || *rate > 1e6))
+    if (*rate < 0 || *rate > 1e6)
         throw_api_error("ValidationException", "A rate must be between 0 and 1,000,000.");
     RateTable& table = call.store().rates;
     table.date = iam::iso_time(call.now).substr(0, 10);
     table.prices.erase(item);
-    if (rate) table.prices[item] = *rate;
-    return {};
+    if (rate.is_set()) table.prices[item] = *rate;
 }
 
-JsonObject get_cost(Call& call) {
-    const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster_of(call));
+JsonObject get_cost(Call& call, const aws::riparium::GetCost& in) {
+    const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster_of(call, in.cluster_arn));
     RIPARIUM_ASSERT(call.gateway.reconciler(info.arn), "every committed cluster has a reconciler");
     ClusterReconciler& reconciler = *call.gateway.reconciler(info.arn);
-    const auto usage = msk::usage_of(
-        info.provisioned, reconciler.rows(),
-        {call.text("instanceType"), call.number("replicationFactor"), flag_at(call.in, "followerFetching")});
+    const auto usage = msk::usage_of(info.provisioned, reconciler.rows(),
+                                     {*in.instance_type, *in.replication_factor, *in.follower_fetching});
     if (!usage) throw_api_error("ValidationException", usage.error().detail);
     const std::int64_t until = call.now / 1000 - 1;
     Call::ClusterRequests requests;
     for (const api::ReadSeries& query :
-         msk::traffic_queries(until, static_cast<std::int32_t>(call.number("seconds", 3600))))
+         msk::traffic_queries(until, static_cast<std::int32_t>(in.seconds.value_or(3600))))
         requests.emplace_back(&reconciler, query);
     const char* const current = !info.provisioned                                         ? "serverless"
                                 : info.provisioned->instance_type.starts_with("express.") ? "express"
@@ -79,9 +73,8 @@ JsonObject get_cost(Call& call) {
 }
 
 /// Estimates the idle cost of a cluster that does not exist yet.
-JsonObject get_estimate(Call& call) {
-    const msk::Usage usage{call.text("instanceType"), double(call.number("brokers")), 1,
-                           double(call.number("volumeSize"))};
+JsonObject get_estimate(Call& call, const aws::riparium::GetEstimate& in) {
+    const msk::Usage usage{in.instance_type, double(in.brokers), 1, double(in.volume_size)};
     const msk::Rates rates = rates_of(call);
     return {{"provisioned", msk::estimate_json(msk::provisioned_monthly_cost(usage, rates))},
             {"serverless", msk::estimate_json(msk::serverless_monthly_cost(usage, rates))}};
@@ -90,12 +83,11 @@ JsonObject get_estimate(Call& call) {
 } // namespace
 
 std::vector<Operation> cost_operations() {
-    using enum Protocols;
     using enum Effect;
-    return {{"GetRates", aws_json, reads, needs("riparium:GetRates", any_resource), get_rates},
-            {"PutRate", aws_json, writes, needs("riparium:PutRate", any_resource), put_rate},
-            {"GetCost", aws_json, reads, needs("riparium:GetCost", cluster_resource), get_cost},
-            {"GetEstimate", aws_json, reads, needs("riparium:GetEstimate", any_resource), get_estimate}};
+    return {{reads, needs("riparium:GetRates", any_resource), get_rates},
+            {writes, needs("riparium:PutRate", any_resource), put_rate},
+            {reads, needs("riparium:GetCost", cluster_resource), get_cost},
+            {reads, needs("riparium:GetEstimate", any_resource), get_estimate}};
 }
 
 } // namespace gateway
