@@ -10,6 +10,7 @@
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
 #include "app/shell.h"
+#include "aws/types/riparium.h"
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "session/local/topology/document.h"
@@ -125,7 +126,7 @@ int main(int argc, char** argv) {
             Qt::QueuedConnection);
     if (!arguments.account.isEmpty())
         shell.window().openClusters().account().call(
-            u"riparium:GetAccount"_s, {}, &shell, {},
+            aws::riparium::GetAccount(), &shell, {},
             [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
     const int code = QApplication::exec();
     base::begin_shutdown();

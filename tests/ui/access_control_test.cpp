@@ -39,9 +39,9 @@ class AccessControlTest : public QObject {
     QString endpoint() {
         std::optional<QString> url;
         QObject context;
-        window_->openClusters().account().call(
-            u"riparium:GetAccount"_s, {}, &context,
-            [&](const QJsonObject& it) { url = it["endpoint"_L1].toString(); });
+        window_->openClusters().account().call(aws::riparium::GetAccount(), &context, [&](const auto& it) {
+            url = QString::fromStdString(*it.endpoint);
+        });
         return QTest::qWaitFor([&] { return url.has_value(); }, timeoutMs) ? *url : u"no response"_s;
     }
 
@@ -96,3 +96,4 @@ private slots:
 
 RIPARIUM_TEST(AccessControlTest)
 #include "access_control_test.moc"
+#include "aws/types/riparium.h"

@@ -16,7 +16,9 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -61,17 +63,35 @@ class MskPagesTest : public QObject {
         line->setText(text);
         QTest::keyClick(line, Qt::Key_Return);
     }
+    /// Any operation as plain JSON, so that the checks do not depend on the types that the pages use.
+    struct JsonRequest : aws::AnyRequest {
+        struct Response {
+            base::JsonObject json;
+            void fields(base::JsonFields& f) { f.others(json); }
+        };
+    };
     QJsonObject call(const QString& operation, QJsonObject in = {}) {
         std::optional<QJsonObject> answer;
         QObject waiting;
         in["clusterArn"_L1] = arn_;
+        const std::string service = operation.section(u':', 0, 0).toStdString(),
+                          name = operation.section(u':', 1).toStdString();
+        JsonRequest request{aws::riparium::GetAccount()};
+        request.name = {service, name};
+        request.input = *base::parse_object(QJsonDocument(in).toJson().toStdString());
         window_->openClusters().account().call(
-            operation, in, &waiting, [&](const QJsonObject& it) { answer = it; },
+            request, &waiting,
+            [&](const JsonRequest::Response& it) {
+                answer =
+                    QJsonDocument::fromJson(QByteArray::fromStdString(base::json_text(it.json))).object();
+            },
             [&](const QString& why) { answer = QJsonObject{{u"refused"_s, why}}; });
         return soon([&] { return answer.has_value(); }) ? *answer : QJsonObject();
     }
     QJsonValue fact(const QString& path) {
-        return ui::valueAt(call(u"kafka:DescribeClusterV2"_s), u"clusterInfo."_s + path);
+        QJsonValue value = call(u"kafka:DescribeClusterV2"_s).value("clusterInfo"_L1);
+        for (const QString& key : path.split(u'.')) value = value[key];
+        return value;
     }
 
 private slots:

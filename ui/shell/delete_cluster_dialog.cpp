@@ -1,5 +1,6 @@
 #include "ui/shell/delete_cluster_dialog.h"
 
+#include "aws/types/riparium.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/pane_registry.h"
@@ -91,8 +92,8 @@ void DeleteClusterDialog::beginDeletion() {
     // Open the account before deleting, because opening it writes to its clusters' folders.
     showProgress(tr("Opening the AWS account…"));
     clusters_.account().call(
-        u"riparium:GetAccount"_s, {}, this,
-        [this](const QJsonObject&) {
+        aws::riparium::GetAccount(), this,
+        [this](const auto&) {
             if (isVisible()) stopCluster();
         },
         [this](const QString& error) {
@@ -134,8 +135,8 @@ void DeleteClusterDialog::onDeleted(const base::Result<std::vector<std::string>>
             clusters_.recent().forget(recent.document);
     if (!clusters_.account().isOpen()) return finishDeletion(*kept, {});
     clusters_.account().call(
-        u"riparium:ForgetCluster"_s, {{u"folder"_s, dataDir_}}, this,
-        [this, names = *kept](const QJsonObject&) { finishDeletion(names, {}); },
+        aws::riparium::ForgetCluster{dataDir_.toStdString()}, this,
+        [this, names = *kept](const auto&) { finishDeletion(names, {}); },
         [this, names = *kept](const QString& error) { finishDeletion(names, error); });
 }
 

@@ -88,11 +88,11 @@ void exportTable(MainWindow& window) {
 }
 
 void setAwsEndpoint(MainWindow& window, bool enabled) {
-    const auto report = [&window, enabled](const QJsonObject& response) {
+    const auto report = [&window, enabled](const QString& url) {
         window.showMessage(
             enabled ? WindowActions::tr("The AWS endpoint is on. Point the AWS CLI and SDKs at it with "
                                         "AWS_ENDPOINT_URL=%1")
-                          .arg(response["endpoint"_L1].toString())
+                          .arg(url)
                     : WindowActions::tr("The AWS endpoint is off."));
     };
     window.openClusters().account().setEndpointEnabled(

@@ -92,7 +92,7 @@ private slots:
         {
             ui::AccountLink account(sessions.account);
             bool adopted = false;
-            account.adopt(document, dataDir, &account, [&adopted](const QJsonObject&) { adopted = true; });
+            account.adopt(document, dataDir, &account, [&adopted](const QString&) { adopted = true; });
             QTRY_VERIFY_WITH_TIMEOUT(adopted, timeoutMs);
         }
         QVERIFY(sessions.account.listsCluster(dataDir));

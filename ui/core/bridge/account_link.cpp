@@ -1,5 +1,7 @@
 #include "ui/core/bridge/account_link.h"
 
+#include "aws/types/riparium.h"
+
 #include <QJsonDocument>
 #include <QPointer>
 
@@ -64,23 +66,28 @@ void AccountLink::send(aws::AnyRequest request, QObject* context,
           });
 }
 
-void AccountLink::setEndpointEnabled(bool enabled, QObject* context, Done done, Failed failed) {
+void AccountLink::setEndpointEnabled(bool enabled, QObject* context, std::function<void(const QString&)> done,
+                                     Failed failed) {
     const QPointer alive(context);
-    const auto changed = [this, enabled, alive, done = std::move(done)](const QJsonObject& response) {
+    const auto changed = [this, enabled, alive,
+                          done = std::move(done)](const aws::riparium::Endpoint& response) {
         port_.endpointEnabled = enabled;
         if (port_.storeEndpointEnabled) port_.storeEndpointEnabled(enabled);
-        if (alive) done(response);
+        if (alive) done(QString::fromStdString(*response.endpoint));
     };
-    call(u"riparium:PutEndpoint"_s, {{u"enabled"_s, enabled}}, this, changed,
+    call(aws::riparium::PutEndpoint{enabled}, this, changed,
          [alive, failed = std::move(failed)](const QString& why) {
              if (alive) failed(why);
          });
 }
 
-void AccountLink::adopt(const QString& document, const QString& dataDir, QObject* context, Done done,
-                        Failed failed) {
-    call(u"riparium:AdoptCluster"_s, {{u"document"_s, document}, {u"folder"_s, dataDir}}, context,
-         std::move(done), std::move(failed));
+void AccountLink::adopt(const QString& document, const QString& dataDir, QObject* context,
+                        std::function<void(const QString&)> done, Failed failed) {
+    const auto adopted = [done = std::move(done)](const aws::riparium::ClusterReference& cluster) {
+        if (done) done(QString::fromStdString(*cluster.cluster_arn));
+    };
+    call(aws::riparium::AdoptCluster{.folder = dataDir.toStdString(), .document = document.toStdString()},
+         context, adopted, failed);
 }
 
 } // namespace ui

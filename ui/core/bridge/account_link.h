@@ -62,13 +62,14 @@ public:
         };
         send(std::move(erased), context, read, failed);
     }
-    /// Adds the cluster to the account unless it is already there. The response contains the clusterArn.
-    void adopt(const QString& document, const QString& dataDir, QObject* context, Done done,
-               Failed failed = {});
+    /// Adds the cluster to the account unless it is already there. `done` receives its ARN.
+    void adopt(const QString& document, const QString& dataDir, QObject* context,
+               std::function<void(const QString& clusterArn)> done, Failed failed = {});
 
     bool isEndpointEnabled() const { return port_.endpointEnabled; }
-    /// Opens or closes the HTTP endpoint and stores the choice. The response has the URL as "endpoint".
-    void setEndpointEnabled(bool enabled, QObject* context, Done done, Failed failed);
+    /// Opens or closes the HTTP endpoint and stores the choice.
+    void setEndpointEnabled(bool enabled, QObject* context, std::function<void(const QString& url)> done,
+                            Failed failed);
 
     /// Marks the next requested cluster as created by the user rather than a script, so the window shows it.
     void expectCluster() { expectsCluster_ = true; }

@@ -1,5 +1,6 @@
 #include "ui/features/connectors/connector_requests.h"
 
+#include "aws/types/kafkaconnect.h"
 #include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"
@@ -7,12 +8,9 @@
 #include "ui/features/connectors/connector_config.h"
 
 #include <QCoreApplication>
-#include <QJsonObject>
 #include <memory>
 
 namespace ui {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -24,28 +22,9 @@ bool isAccountConnector(const ClusterContext& cluster, const api::ConnectorStatu
     return !cluster.isExternal() && !connector.arn.empty();
 }
 
-void callKafkaConnect(ClusterContext& cluster, const QString& operation, const QJsonObject& request,
-                      QObject* context, const ConnectCallback& then) {
-    cluster.account().call(
-        u"kafkaconnect:"_s + operation, request, context, [then](const QJsonObject&) { then({}); }, then);
-}
-
-/// Only the edits are applied, because the workers' configuration has masks and keys that MSK Connect added.
-QJsonObject updateConnectorRequest(const QJsonObject& described, const api::ConnectorStatus& connector,
-                                   const api::ConnectProperties& config) {
-    const QJsonObject before = described["connectorConfiguration"_L1].toObject();
-    api::ConnectProperties stored;
-    for (auto it = before.begin(); it != before.end(); ++it)
-        stored[it.key().toStdString()] = it->toString().toStdString();
-    QJsonObject after;
-    for (const auto& [key, value] : withEdits(stored, connector.config, config))
-        after.insert(qt(key), qt(value));
-    QJsonObject request{{u"connectorArn"_s, qt(connector.arn)},
-                        {u"currentVersion"_s, described["currentVersion"_L1]},
-                        {u"connectorConfiguration"_s, after}};
-    if (described["connectorState"_L1].toString() == "PAUSED"_L1)
-        request.insert(u"skipHealthValidation"_s, true);
-    return request;
+void callKafkaConnect(ClusterContext& cluster, const aws::AnyRequest& request, QObject* context,
+                      const ConnectCallback& then) {
+    cluster.account().call(request, context, [then](const auto&) { then({}); }, then);
 }
 
 } // namespace
@@ -87,13 +66,15 @@ void submitConnectCommand(ClusterContext& cluster, api::Command command, QObject
 void controlConnector(ClusterContext& cluster, const api::ConnectorStatus& connector,
                       api::ControlConnector::Action action, QObject* context, const ConnectCallback& then) {
     using Action = api::ControlConnector::Action;
-    const QString operation = action == Action::pause    ? u"PauseConnector"_s
-                              : action == Action::resume ? u"ResumeConnector"_s
-                              : action == Action::remove ? u"DeleteConnector"_s
-                                                         : QString();
-    if (operation.isEmpty() || !isAccountConnector(cluster, connector))
-        return submitConnectCommand(cluster, api::ControlConnector{connector.ref, action}, context, then);
-    callKafkaConnect(cluster, operation, {{u"connectorArn"_s, qt(connector.arn)}}, context, then);
+    const auto send = [&](const aws::AnyRequest& request) {
+        callKafkaConnect(cluster, request, context, then);
+    };
+    if (isAccountConnector(cluster, connector)) {
+        if (action == Action::pause) return send(aws::kafkaconnect::PauseConnector{connector.arn});
+        if (action == Action::resume) return send(aws::kafkaconnect::ResumeConnector{connector.arn});
+        if (action == Action::remove) return send(aws::kafkaconnect::DeleteConnector{connector.arn});
+    }
+    submitConnectCommand(cluster, api::ControlConnector{connector.ref, action}, context, then);
 }
 
 void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connector,
@@ -102,12 +83,18 @@ void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connec
         return submitConnectCommand(
             cluster, api::PutConnector{.ref = connector.ref, .config = config, .replace = true}, context,
             then);
-    const auto update = [=, &cluster](const QJsonObject& described) {
-        callKafkaConnect(cluster, u"UpdateConnector"_s, updateConnectorRequest(described, connector, config),
-                         context, then);
+    const auto update = [=, &cluster](const aws::kafkaconnect::DescribeConnector::Response& described) {
+        // Only the edits are applied, because the workers' configuration has masks and keys that MSK Connect
+        // added.
+        aws::kafkaconnect::UpdateConnector request{
+            .connector_configuration =
+                withEdits(*described.connector_configuration, connector.config, config),
+            .connector_arn = connector.arn,
+            .current_version = *described.current_version};
+        if (*described.connector_state == "PAUSED") request.skip_health_validation = true;
+        callKafkaConnect(cluster, request, context, then);
     };
-    cluster.account().call(u"kafkaconnect:DescribeConnector"_s, {{u"connectorArn"_s, qt(connector.arn)}},
-                           context, update, then);
+    cluster.account().call(aws::kafkaconnect::DescribeConnector{connector.arn}, context, update, then);
 }
 
 void collectRecords(ClusterContext& cluster, LatestRequest& request, api::ScanRecords scan,

@@ -1,5 +1,6 @@
 #include "ui/features/home/msk_status.h"
 
+#include "aws/types/kafka.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/features/msk/account_page.h"
@@ -46,26 +47,26 @@ private:
         if (!arn_.isEmpty()) return describe();
         // AdoptCluster is a write, so a refusal is tried again only when the page is next opened.
         if (std::exchange(adoptionSent_, true)) return;
-        account.adopt(cluster_.document(), cluster_.dataDir(), this, [this](const QJsonObject& known) {
-            arn_ = textAt(known, u"clusterArn"_s);
+        account.adopt(cluster_.document(), cluster_.dataDir(), this, [this](const QString& arn) {
+            arn_ = arn;
             describe();
         });
     }
 
     void describe() {
         cluster_.account().call(
-            u"kafka:DescribeClusterV2"_s, {{u"clusterArn"_s, arn_}}, this,
-            [this](const QJsonObject& response) { display(response["clusterInfo"_L1].toObject()); },
+            aws::kafka::DescribeClusterV2{arn_.toStdString()}, this,
+            [this](const auto& response) { display(*response.cluster_info); },
             [this](const QString&) { display({}); });
     }
 
     /// A cluster that was created in the window has no Kafka version of its own, and gets no caption.
-    QString captionOf(const QJsonObject& info) const {
-        if (info.contains("serverless"_L1)) return u"Amazon MSK Serverless"_s;
+    QString captionOf(const aws::kafka::Cluster& info) const {
+        if (info.serverless.is_set()) return u"Amazon MSK Serverless"_s;
         const auto& config = cluster_.bridge().cluster().layout.broker_config;
-        if (info.isEmpty() || !config.contains("riparium.kafka.version")) return {};
+        if (!info.provisioned.is_set() || !config.contains("riparium.kafka.version")) return {};
         return tr("Amazon MSK Provisioned, Apache Kafka %1")
-            .arg(textAt(info, u"provisioned.currentBrokerSoftwareInfo.kafkaVersion"_s));
+            .arg(qt(*info.provisioned->current_broker_software_info->kafka_version));
     }
 
     static QString progressText(const QString& state) {
@@ -78,13 +79,13 @@ private:
         return {};
     }
 
-    void display(const QJsonObject& info) {
+    void display(const aws::kafka::Cluster& info) {
         caption_->setText(captionOf(info));
         caption_->setVisible(!caption_->text().isEmpty());
         // The banner changes only with the state, so that it stays closed once it has been dismissed.
-        if (const QString state = textAt(info, u"state"_s); state != std::exchange(state_, state)) {
+        if (const QString state = qt(*info.state); state != std::exchange(state_, state)) {
             if (state == "FAILED"_L1)
-                offerRestart(textAt(info, u"stateInfo.message"_s));
+                offerRestart(qt(*info.state_info->message));
             else if (const QString text = progressText(state); !text.isEmpty())
                 banner_->progress(text);
             else
@@ -96,8 +97,8 @@ private:
     void offerRestart(const QString& cause) {
         banner_->showMessage(Banner::Kind::bad, u"FAILED: "_s + cause, tr("Restart"), [this] {
             cluster_.account().call(
-                u"riparium:RestartCluster"_s, {{u"clusterArn"_s, arn_}}, this,
-                [this](const QJsonObject&) {
+                aws::riparium::RestartCluster{arn_.toStdString()}, this,
+                [this](const auto&) {
                     state_.clear(); // It may fail again before the next poll.
                     describe();
                 },

@@ -29,8 +29,8 @@ void AccountPage::showEvent(QShowEvent* event) {
 void AccountPage::poll() {
     if (!isVisible()) return;
     pollTimer_.start();
-    const auto known = [this](const QJsonObject& response) {
-        arn_ = textAt(response, u"clusterArn"_s);
+    const auto known = [this](const QString& clusterArn) {
+        arn_ = clusterArn.toStdString();
         if (const QString before = std::exchange(error_, {});
             !before.isEmpty() && banner_->message() == before)
             banner_->hide();
@@ -59,72 +59,44 @@ void AccountPage::showError(const QString& message) {
     banner_->showMessage(Banner::Kind::warning, error_ = message);
 }
 
-void AccountPage::callAws(const QString& operation, QJsonObject in, AccountLink::Done done) {
-    in["clusterArn"_L1] = arn_;
-    cluster_.account().call(operation, in, this, std::move(done),
-                            [this](const QString& why) { showError(why); });
+void AccountPage::showOutcome(const QString& error) {
+    if (error.isEmpty()) return banner_->hide();
+    banner_->showMessage(Banner::Kind::bad, error);
+    poll();
 }
 
-void AccountPage::change(const QString& operation, QJsonObject in, AccountLink::Done done) {
-    in["clusterArn"_L1] = arn_;
-    const auto changed = [this, done](const QJsonObject& response) {
-        banner_->hide();
-        if (done) done(response);
-        poll();
-    };
-    cluster_.account().call(operation, in, this, changed, [this](const QString& why) {
-        banner_->showMessage(Banner::Kind::bad, why);
-        poll();
-    });
-}
-
-void AccountPage::change(FormDialog* dialog, const QString& actionLabel,
-                         std::function<std::pair<QString, QJsonObject>()> what, AccountLink::Done done) {
+void AccountPage::openChangeDialog(FormDialog* dialog, const QString& actionLabel,
+                                   aws::OperationName operation,
+                                   std::function<void(QObject*, const Conclude&)> send) {
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     // Deletions get a danger button, which Enter does not trigger.
-    const bool deletes = dialog->form().rowCount() == 0 && what().first.contains(":Delete"_L1);
+    const bool deletes = dialog->form().rowCount() == 0 && operation.name.starts_with("Delete");
     dialog->openWithAsyncAction(actionLabel, deletes ? "danger"_L1 : "primary"_L1,
-                                [=, this](const std::function<void(const QString&)>& conclude) {
-                                    auto [operation, in] = what();
-                                    in["clusterArn"_L1] = arn_;
-                                    const auto changed = [=, this](const QJsonObject& response) {
-                                        conclude({});
-                                        if (done) done(response);
-                                        poll();
-                                    };
-                                    cluster_.account().call(operation, in, dialog, changed, conclude);
-                                });
+                                [=](const Conclude& conclude) { send(dialog, conclude); });
 }
 
-QJsonValue valueAt(const QJsonObject& object, const QString& path) {
-    QJsonValue value = object;
-    for (const QString& key : path.split(u'.')) value = value[key];
-    return value;
+QStringList qtList(const std::vector<std::string>& texts) {
+    QStringList list;
+    for (const std::string& text : texts) list << qt(text);
+    return list;
 }
 
-QString textAt(const QJsonObject& object, const QString& path) {
-    return valueAt(object, path).toString();
-}
-
-QString valueText(const QJsonValue& value) {
-    if (value.isBool()) return value.toBool() ? AccountPage::tr("on") : AccountPage::tr("off");
-    if (value.isDouble()) return format::number(value.toInteger());
-    if (!value.isArray()) return value.toString(QString(format::none));
+QString valueText(const base::Json& value) {
+    if (value.is_bool()) return value.get_bool() ? AccountPage::tr("on") : AccountPage::tr("off");
+    if (value.is_int64()) return format::number(value.get_int64());
+    if (!value.is_array()) return value.is_string() ? qt(value.get_string()) : QString(format::none);
     QStringList parts;
-    for (const QJsonValue one : value.toArray()) parts << valueText(one);
+    for (const base::Json& one : value.get_array()) parts << valueText(one);
     return parts.isEmpty() ? QString(format::none) : parts.join(u", "_s);
 }
 
-LineCell timeCell(const QJsonValue& time) {
-    const qint64 ms = time.isDouble()
-                          ? time.toInteger()
-                          : QDateTime::fromString(time.toString(), Qt::ISODateWithMs).toMSecsSinceEpoch();
+LineCell timeCell(qint64 ms) {
     return {format::relativeTime(ms, QDateTime::currentMSecsSinceEpoch()), ms, format::absoluteTime(ms)};
 }
 
-QString moneyText(const QJsonValue& dollars) {
-    if (!dollars.isDouble()) return AccountPage::tr("rate not set");
-    const qint64 cents = std::llround(dollars.toDouble() * 100);
+QString moneyText(const aws::Member<double>& dollars) {
+    if (!dollars.is_set()) return AccountPage::tr("rate not set");
+    const qint64 cents = std::llround(*dollars * 100);
     return u"$%1.%2"_s.arg(format::number(cents / 100)).arg(cents % 100, 2, 10, QChar(u'0'));
 }
 

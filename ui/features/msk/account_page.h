@@ -2,12 +2,12 @@
 // helpers. UI thread.
 #pragma once
 
+#include "aws/types/riparium.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
 #include "ui/core/widgets/table_card.h"
 
-#include <QJsonArray>
-#include <QJsonObject>
 #include <QTimer>
 
 class QPlainTextEdit;
@@ -20,15 +20,31 @@ class AccountPage : public Page {
     Q_OBJECT
 public:
     ClusterContext& cluster() { return cluster_; }
-    const QString& arn() const { return arn_; }
-    /// Calls an AWS operation with the cluster ARN added to `in`. An error shows in the banner until the next
-    /// poll.
-    void callAws(const QString& operation, QJsonObject in, AccountLink::Done done);
-    /// Calls a mutating operation and refreshes the page. An error stays in the banner.
-    void change(const QString& operation, QJsonObject in, AccountLink::Done done = {});
-    /// Opens `dialog`, which makes the change when confirmed and shows any error.
-    void change(FormDialog* dialog, const QString& actionLabel,
-                std::function<std::pair<QString, QJsonObject>()> what, AccountLink::Done done = {});
+    const std::string& arn() const { return arn_; }
+    QString region() const { return qt(arn_).section(u':', 3, 3); }
+
+    template <class Request>
+    using Done = std::function<void(const typename Request::Response&)>;
+    /// Sends a request in the cluster's region. An error shows in the banner until the next poll.
+    template <class Request>
+    void callAws(const Request& request, Done<Request> done) {
+        const auto failed = [this](const QString& why) { showError(why); };
+        cluster_.account().call(request, this, std::move(done), failed, region().toStdString());
+    }
+    /// Sends a mutating request and refreshes the page. An error stays in the banner.
+    template <class Request>
+    void change(const Request& request, Done<Request> done = {}) {
+        sendChange(request, this, done, [this](const QString& error) { showOutcome(error); });
+    }
+    /// Opens `dialog`, which sends the result of `makeRequest` when confirmed and shows any error.
+    template <class Factory>
+    void change(FormDialog* dialog, const QString& actionLabel, Factory makeRequest,
+                Done<std::invoke_result_t<Factory>> done = {}) {
+        openChangeDialog(dialog, actionLabel, aws::AnyRequest(makeRequest()).name,
+                         [=, this](QObject* context, const Conclude& conclude) {
+                             sendChange(makeRequest(), context, done, conclude);
+                         });
+    }
     /// Refreshes now and then every two seconds.
     void poll();
     Banner& banner() { return *banner_; }
@@ -40,25 +56,38 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
+    /// Receives an error, which is empty after a success.
+    using Conclude = std::function<void(const QString&)>;
+    template <class Request>
+    void sendChange(const Request& request, QObject* context, Done<Request> done, const Conclude& conclude) {
+        const auto changed = [=, this](const typename Request::Response& response) {
+            conclude({});
+            if (done) done(response);
+            poll();
+        };
+        cluster_.account().call(request, context, changed, conclude, region().toStdString());
+    }
+    void openChangeDialog(FormDialog* dialog, const QString& actionLabel, aws::OperationName operation,
+                          std::function<void(QObject*, const Conclude&)> send);
+    void showOutcome(const QString& error);
     void showError(const QString& message);
 
     ClusterContext& cluster_;
     Banner* banner_;
-    QString arn_, error_;
+    std::string arn_;
+    QString error_;
     QList<QWidget*> disabledWidgets_; ///< Disabled while the account is unavailable.
     QList<QWidget*> hiddenTexts_;     ///< Empty-state texts, hidden while it is unavailable.
     QTimer pollTimer_;
 };
 
-/// Looks up a dotted path such as "provisioned.currentBrokerSoftwareInfo.kafkaVersion".
-QJsonValue valueAt(const QJsonObject& object, const QString& path);
-/// Formats a JSON value for display. A missing value becomes a dash.
-QString valueText(const QJsonValue& value);
-QString textAt(const QJsonObject& object, const QString& path);
-/// Formats an ISO 8601 time or epoch milliseconds.
-LineCell timeCell(const QJsonValue& time);
-/// Formats a dollar amount, such as "$1 204.50". Returns "rate not set" for null.
-QString moneyText(const QJsonValue& dollars);
+/// Formats a member of a response for display. Null becomes a dash.
+QString valueText(const base::Json& value);
+QStringList qtList(const std::vector<std::string>& texts);
+/// Formats epoch milliseconds.
+LineCell timeCell(qint64 ms);
+/// Formats a dollar amount, such as "$1 204.50". Returns "rate not set" if it is absent.
+QString moneyText(const aws::Member<double>& dollars);
 /// A monospace editor in which Tab moves the focus.
 QPlainTextEdit* makeCodeEdit(const QString& name, QWidget* parent);
 /// Creates the vertical layout of a tab.

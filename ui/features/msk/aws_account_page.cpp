@@ -26,8 +26,11 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
         label->setWordWrap(true);
         style::setTone(label, style::Tone::muted);
         grid->addWidget(label, row, 1);
-        connect(box, &QCheckBox::clicked, this,
-                [this, key](bool on) { change(u"riparium:PutSettings"_s, {{key, on}}); });
+        connect(box, &QCheckBox::clicked, this, [this, key](bool on) {
+            aws::AnyRequest request = aws::riparium::PutSettings();
+            request.input[key.toStdString()] = on;
+            change(request);
+        });
     };
     add(u"anyCredentials"_s, tr("Accept any credentials"),
         tr("Unknown access keys act as the root, but only for your own operating-system user."));
@@ -52,16 +55,17 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
 }
 
 void AwsAccountPage::refresh() {
-    callAws(u"riparium:GetAccount"_s, {}, [this](const QJsonObject& response) { showAccount(response); });
+    callAws(aws::riparium::GetAccount(), [this](const auto& response) { showAccount(response); });
 }
 
-void AwsAccountPage::showAccount(const QJsonObject& account) {
-    for (const auto& [key, box] : checkBoxes_) box->setChecked(account[key].toBool());
+void AwsAccountPage::showAccount(const aws::riparium::Account& account) {
+    const base::JsonObject settings = base::to_json(account);
+    for (const auto& [key, box] : checkBoxes_) box->setChecked(base::flag_at(settings, key.toStdString()));
     std::vector<Line> lines;
-    for (const QJsonValue note : account["notes"_L1].toArray()) {
-        const QString text = note["text"_L1].toString();
-        lines.push_back({u"%1 %2"_s.arg(note["time"_L1].toInteger()).arg(text),
-                         {timeCell(note["time"_L1]), {note["operation"_L1].toString()}, {text, {}, text}}});
+    for (const aws::riparium::Note& note : *account.notes) {
+        const QString text = qt(*note.text);
+        lines.push_back({u"%1 %2"_s.arg(*note.time).arg(text),
+                         {timeCell(*note.time), {qt(*note.operation_)}, {text, {}, text}}});
     }
     warnings_->set(std::move(lines));
 }

@@ -15,7 +15,7 @@ public:
 
 private:
     void refresh() override;
-    void showAccount(const QJsonObject& account);
+    void showAccount(const aws::riparium::Account& account);
 
     std::map<QString, QCheckBox*> checkBoxes_; ///< By the setting's name.
     TableCard* warnings_ = nullptr;

@@ -31,7 +31,7 @@ QString lineDiffText(const QString& before, const QString& after) {
 }
 
 QString ConfigurationsTab::Revision::properties() const {
-    return QString::fromUtf8(QByteArray::fromBase64(textAt(description, u"serverProperties"_s).toLatin1()));
+    return QString::fromUtf8(QByteArray::fromBase64(qt(*description->server_properties).toLatin1()));
 }
 
 ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(page) {
@@ -39,28 +39,25 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
     apply_ = makeButton(tr("Apply to this cluster"), "applyConfiguration", this, [this] {
         const Revision* it = selected();
         if (!it) return;
-        const QJsonObject in{
-            {u"clusterArn"_s, page_.arn()},
-            {u"currentVersion"_s, textAt(clusterInfo_, u"currentVersion"_s)},
-            {u"configurationInfo"_s, QJsonObject{{u"arn"_s, it->arn}, {u"revision"_s, it->number}}}};
+        const aws::kafka::UpdateClusterConfiguration in{
+            .cluster_arn = page_.arn(),
+            .configuration_info = {it->arn.toStdString(), it->number},
+            .current_version = *clusterInfo_.current_version};
         page_.change(
             new FormDialog(
                 page_.cluster(),
                 tr("Apply %1, revision %2, to %3").arg(it->name).arg(it->number).arg(page_.cluster().name()),
                 tr("This starts a rolling restart. A shorter retention deletes records permanently."),
                 window()),
-            tr("Apply"), [in] { return std::pair(u"kafka:UpdateClusterConfiguration"_s, in); },
-            [this](const QJsonObject&) { page_.open({u"operations"_s}); });
+            tr("Apply"), [in] { return in; }, [this](const auto&) { page_.open({u"operations"_s}); });
     });
     delete_ = makeButton(tr("Delete…"), "deleteConfiguration", this, [this] {
         const Revision* it = selected();
         if (!it) return;
-        page_.change(new FormDialog(page_.cluster(), tr("Delete %1").arg(it->name),
-                                    tr("All revisions are deleted. The configuration must not be in use."),
-                                    window()),
-                     tr("Delete"), [arn = it->arn] {
-                         return std::pair(u"kafka:DeleteConfiguration"_s, QJsonObject{{u"arn"_s, arn}});
-                     });
+        page_.change(
+            new FormDialog(page_.cluster(), tr("Delete %1").arg(it->name),
+                           tr("All revisions are deleted. The configuration must not be in use."), window()),
+            tr("Delete"), [arn = it->arn] { return aws::kafka::DeleteConfiguration{arn.toStdString()}; });
     });
     QPushButton* add =
         makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
@@ -81,18 +78,17 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
     showSelected();
 }
 
-void ConfigurationsTab::refresh(const QJsonObject& info) {
+void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
     clusterInfo_ = info;
-    page_.callAws(u"kafka:ListConfigurations"_s, {}, [this](const QJsonObject& response) {
+    page_.callAws(aws::kafka::ListConfigurations(), [this](const auto& response) {
         auto before = std::exchange(revisions_, {});
-        for (const QJsonValue it : response["configurations"_L1].toArray())
-            for (qint64 number = 1; number <= it["latestRevision"_L1]["revision"_L1].toInteger(); ++number) {
-                const QString arn = it["arn"_L1].toString(), key = revisionKey(arn, number);
-                revisions_[key] = {it["name"_L1].toString(), arn, number, before[key].description};
-                if (!before[key].description.isEmpty()) continue; // Revisions are immutable.
-                page_.callAws(u"kafka:DescribeConfigurationRevision"_s,
-                              {{u"arn"_s, arn}, {u"revision"_s, number}},
-                              [this, key](const QJsonObject& description) {
+        for (const aws::kafka::Configuration& it : *response.configurations)
+            for (qint64 number = 1; number <= *it.latest_revision->revision; ++number) {
+                const QString arn = qt(*it.arn), key = revisionKey(arn, number);
+                revisions_[key] = {qt(*it.name), arn, number, before[key].description};
+                if (before[key].description.is_set()) continue; // Revisions are immutable.
+                page_.callAws(aws::kafka::DescribeConfigurationRevision{*it.arn, number},
+                              [this, key](const auto& description) {
                                   if (revisions_.contains(key)) revisions_[key].description = description;
                                   showLines();
                               });
@@ -102,19 +98,19 @@ void ConfigurationsTab::refresh(const QJsonObject& info) {
 }
 
 bool ConfigurationsTab::isInUse(const Revision& revision) const {
-    const QJsonValue software = valueAt(clusterInfo_, u"provisioned.currentBrokerSoftwareInfo"_s);
-    return software["configurationArn"_L1] == revision.arn &&
-           software["configurationRevision"_L1].toInteger() == revision.number;
+    const auto& software = *clusterInfo_.provisioned->current_broker_software_info;
+    return qt(*software.configuration_arn) == revision.arn &&
+           *software.configuration_revision == revision.number;
 }
 
 void ConfigurationsTab::showLines() {
     std::vector<Line> lines;
     for (const auto& [key, it] : revisions_)
-        if (!it.description.isEmpty())
+        if (it.description.is_set())
             lines.push_back({key,
                              {{it.name, key, it.arn},
                               {QString::number(it.number), it.number},
-                              timeCell(it.description["creationTime"_L1]),
+                              timeCell(it.description->creation_time->ms),
                               {isInUse(it) ? tr("in use") : QString()}}});
     const QString last = lines.empty() ? QString() : lines.back().key;
     list_->set(std::move(lines));
@@ -129,17 +125,15 @@ const ConfigurationsTab::Revision* ConfigurationsTab::selected() const {
 
 void ConfigurationsTab::showSelected() {
     const Revision* it = selected();
-    const QString none = it ? QString() : tr("Select a revision first."),
-                  state = textAt(clusterInfo_, u"state"_s);
+    const QString none = it ? QString() : tr("Select a revision first."), state = qt(*clusterInfo_.state);
     enableUnless(reviseButton_, none);
     enableUnless(delete_, none);
     enableUnless(apply_,
-                 !it            ? none
-                 : isInUse(*it) ? tr("The cluster already uses this revision.")
-                 : clusterInfo_.contains("serverless"_L1)
-                     ? tr("Serverless clusters do not support configurations.")
-                 : state != "ACTIVE"_L1 ? tr("The cluster is %1, not ACTIVE.").arg(state)
-                                        : QString(),
+                 !it                                ? none
+                 : isInUse(*it)                     ? tr("The cluster already uses this revision.")
+                 : clusterInfo_.serverless.is_set() ? tr("Serverless clusters do not support configurations.")
+                 : state != "ACTIVE"_L1             ? tr("The cluster is %1, not ACTIVE.").arg(state)
+                                                    : QString(),
                  tr("Apply this revision with a rolling restart"));
     text_->setVisible(it);
     if (!it) return;
@@ -159,13 +153,14 @@ void ConfigurationsTab::edit(const Revision* from) {
                                   : u"auto.create.topics.enable=true\nnum.partitions=6\n"_s);
     properties->setMinimumWidth(fontMetrics().averageCharWidth() * 64);
     dialog->form().addRow(tr("Settings"), properties);
-    page_.change(dialog, tr("Save"), [name, properties, arn = from ? from->arn : QString()] {
-        const QJsonObject in{
-            {u"arn"_s, arn},
-            {u"name"_s, name ? name->text().trimmed() : QString()},
-            {u"serverProperties"_s, QString::fromLatin1(properties->toPlainText().toUtf8().toBase64())}};
-        return std::pair(name ? u"kafka:CreateConfiguration"_s : u"kafka:UpdateConfiguration"_s, in);
-    });
+    const auto request = [name, properties, arn = from ? from->arn : QString()]() -> aws::AnyRequest {
+        const std::string base64 = properties->toPlainText().toUtf8().toBase64().toStdString();
+        if (!name)
+            return aws::kafka::UpdateConfiguration{.arn = arn.toStdString(), .server_properties = base64};
+        return aws::kafka::CreateConfiguration{.name = name->text().trimmed().toStdString(),
+                                               .server_properties = base64};
+    };
+    page_.change(dialog, tr("Save"), request);
 }
 
 } // namespace ui

@@ -2,6 +2,7 @@
 // use. UI thread.
 #pragma once
 
+#include "aws/types/kafka.h"
 #include "ui/features/msk/account_page.h"
 
 namespace ui {
@@ -10,14 +11,13 @@ class ConfigurationsTab : public QWidget {
     Q_OBJECT
 public:
     explicit ConfigurationsTab(AccountPage& page);
-    /// `info` is the clusterInfo from DescribeClusterV2.
-    void refresh(const QJsonObject& info);
+    void refresh(const aws::kafka::Cluster& info);
 
 private:
     struct Revision {
         QString name, arn;
         qint64 number = 0;
-        QJsonObject description; ///< From DescribeConfigurationRevision; empty until loaded.
+        aws::Member<aws::kafka::DescribeConfigurationRevision::Response> description; ///< Once loaded.
         QString properties() const;
     };
     const Revision* selected() const;
@@ -27,7 +27,7 @@ private:
     void edit(const Revision* from);
 
     AccountPage& page_;
-    QJsonObject clusterInfo_;
+    aws::kafka::Cluster clusterInfo_;
     std::map<QString, Revision> revisions_; ///< Keyed by "<ARN> <revision number>".
     TableCard* list_;
     QPlainTextEdit* text_;

@@ -23,14 +23,15 @@ namespace {
 
 struct ComparedOption {
     QString key, title; ///< `key` is the option's member in the response of GetCost.
+    aws::riparium::CostEstimate estimate;
 };
 
-std::vector<ComparedOption> comparedOptions() {
-    return {{u"provisioned"_s, CostPage::tr("Provisioned")},
-            {u"express"_s, u"Express"_s},
-            {u"serverless"_s, u"Serverless"_s},
-            {u"kinesis"_s, CostPage::tr("Kinesis on-demand")},
-            {u"kinesisProvisioned"_s, CostPage::tr("Kinesis provisioned")}};
+std::vector<ComparedOption> comparedOptions(const aws::riparium::CostReport& cost) {
+    return {{u"provisioned"_s, CostPage::tr("Provisioned"), *cost.provisioned},
+            {u"express"_s, u"Express"_s, *cost.express},
+            {u"serverless"_s, u"Serverless"_s, *cost.serverless},
+            {u"kinesis"_s, CostPage::tr("Kinesis on-demand"), *cost.kinesis},
+            {u"kinesisProvisioned"_s, CostPage::tr("Kinesis provisioned"), *cost.kinesis_provisioned}};
 }
 
 QString itemText(const QString& item) {
@@ -59,38 +60,35 @@ QString itemText(const QString& item) {
     return words.contains(item) ? words.at(item) : CostPage::tr("%1: broker-hours").arg(item);
 }
 
-LineCell rateCell(const QJsonValue& rate) {
-    const QString exact = QString::number(rate.toDouble(), 'f', QLocale::FloatingPointShortest);
-    return {exact.section(u'.', 1).size() > 2 ? u'$' + exact : moneyText(rate), rate.toDouble(-1)};
+LineCell rateCell(const aws::Member<double>& rate) {
+    const QString exact = QString::number(*rate, 'f', QLocale::FloatingPointShortest);
+    return {exact.section(u'.', 1).size() > 2 ? u'$' + exact : moneyText(rate), rate.value_or(-1)};
 }
 
-QString rateSourceText(const QJsonValue& rate) {
-    const QString source = rate["source"_L1].toString();
+QString rateSourceText(const aws::riparium::Rate& rate) {
+    const QString source = qt(*rate.source);
     return (source == "EDITED"_L1       ? CostPage::tr("Edited on %1")
             : source == "PRICE_LIST"_L1 ? CostPage::tr("AWS price list of %1")
                                         : CostPage::tr("Secondary source, read %1"))
-        .arg(rate["date"_L1].toString());
+        .arg(qt(*rate.date));
 }
 
-QString tieredSavingText(const QJsonValue& tiered) {
-    if (!tiered["saving"_L1].isDouble()) return {};
-    const double saving = tiered["saving"_L1].toDouble();
-    const auto size = [&](QLatin1StringView key) {
-        return format::bytes(std::llround(tiered[key].toDouble() * (1 << 30)));
-    };
+QString tieredSavingText(const aws::riparium::TieredSaving& tiered) {
+    if (!tiered.saving.is_set()) return {};
+    const double saving = *tiered.saving;
+    const auto size = [](double gib) { return format::bytes(std::llround(gib * (1 << 30))); };
     return (saving < 0 ? CostPage::tr("Tiered storage adds %1 a month to Provisioned.")
                        : CostPage::tr("Tiered storage saves %1 a month on Provisioned."))
                .arg(moneyText(std::fabs(saving))) +
            u' ' +
            CostPage::tr("%1 in the low-cost tier (%2 with retrieval) replace %3 of broker volumes (%4).")
-               .arg(size("remoteGb"_L1), moneyText(tiered["remoteCost"_L1]), size("volumeGib"_L1),
-                    moneyText(tiered["volumeCost"_L1]));
+               .arg(size(*tiered.remote_gb), moneyText(tiered.remote_cost), size(*tiered.volume_gib),
+                    moneyText(tiered.volume_cost));
 }
 
-QString totalsText(const QJsonObject& cost) {
+QString totalsText(const aws::riparium::CostReport& cost) {
     return CostPage::tr("Monthly AWS cost. Provisioned: %1 · Serverless: %2")
-        .arg(moneyText(valueAt(cost, u"provisioned.total"_s)),
-             moneyText(valueAt(cost, u"serverless.total"_s)));
+        .arg(moneyText(cost.provisioned->total), moneyText(cost.serverless->total));
 }
 
 } // namespace
@@ -150,7 +148,7 @@ QWidget* CostPage::makeComparison() {
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(2);
     card->body()->addLayout(grid);
-    for (const ComparedOption& option : comparedOptions()) {
+    for (const ComparedOption& option : comparedOptions({})) {
         const int column = static_cast<int>(options_.size());
         auto* title = new QLabel(option.title, card);
         const OptionLabels labels =
@@ -174,16 +172,16 @@ QWidget* CostPage::makeComparison() {
     return card;
 }
 
-void CostPage::showRates(const QJsonObject& response) {
-    ratesDate_ = textAt(response, u"date"_s);
-    ratesRegion_ = textAt(response, u"region"_s);
+void CostPage::showRates(const aws::riparium::RateList& response) {
+    ratesDate_ = qt(*response.date);
+    ratesRegion_ = qt(*response.region);
     Choice::Items types{{tr("Current type"), QString()}};
     std::vector<Line> lines;
-    for (const QJsonValue it : response["rates"_L1].toArray()) {
-        const QString item = it["item"_L1].toString();
-        rates_[item] = it["rate"_L1];
+    for (const auto& it : *response.rates) {
+        const QString item = qt(*it.item);
+        rates_[item] = it.rate;
         lines.push_back(
-            {item, {{itemText(item), qint64(lines.size())}, rateCell(it["rate"_L1]), {rateSourceText(it)}}});
+            {item, {{itemText(item), qint64(lines.size())}, rateCell(it.rate), {rateSourceText(it)}}});
         if (item.contains(u'.')) types.emplaceBack(item, item);
     }
     rateTable_->set(std::move(lines));
@@ -191,61 +189,57 @@ void CostPage::showRates(const QJsonObject& response) {
 }
 
 void CostPage::refresh() {
-    callAws(u"riparium:GetRates"_s, {}, [this](const QJsonObject& response) { showRates(response); });
-    QJsonObject whatIf{{u"followerFetching"_s, followerFetching_->isChecked()}};
-    if (!brokerType_->text().empty()) whatIf["instanceType"_L1] = qt(brokerType_->text());
-    if (replication_->number() > 0) whatIf["replicationFactor"_L1] = replication_->number();
-    callAws(u"riparium:GetCost"_s, whatIf, [this](const QJsonObject& cost) { showCost(cost); });
+    callAws(aws::riparium::GetRates(), [this](const auto& response) { showRates(response); });
+    aws::riparium::GetCost whatIf{.cluster_arn = arn(), .follower_fetching = followerFetching_->isChecked()};
+    if (!brokerType_->text().empty()) whatIf.instance_type = brokerType_->text();
+    if (replication_->number() > 0) whatIf.replication_factor = replication_->number();
+    callAws(whatIf, [this](const auto& cost) { showCost(cost); });
 }
 
-void CostPage::showComparison(const QJsonObject& cost) {
+void CostPage::showComparison(const aws::riparium::CostReport& cost) {
     auto labels = options_.begin();
-    for (const ComparedOption& option : comparedOptions()) {
-        const QJsonValue its = cost[option.key];
+    for (const ComparedOption& option : comparedOptions(cost)) {
+        const aws::riparium::CostEstimate& its = option.estimate;
         QStringList details;
-        if (its["instanceType"_L1].isString())
-            details << u"%1 × %2"_s.arg(its["brokers"_L1].toInt()).arg(its["instanceType"_L1].toString());
+        if (its.instance_type.is_set()) details << u"%1 × %2"_s.arg(*its.brokers).arg(qt(*its.instance_type));
         if (option.key.startsWith("kinesis"_L1)) details << tr("One stream per topic");
-        if (option.key == cost["current"_L1].toString()) details << tr("This cluster's type");
-        labels->total->setText(moneyText(its["total"_L1]));
+        if (option.key == qt(*cost.current)) details << tr("This cluster's type");
+        labels->total->setText(moneyText(its.total));
         labels->total->setAccessibleName(option.title + u": "_s + labels->total->text());
         labels->detail->setText(details.join(u'\n'));
         ++labels;
     }
-    tieredSavingLabel_->setText(tieredSavingText(cost["tieredStorage"_L1]));
+    tieredSavingLabel_->setText(tieredSavingText(*cost.tiered_storage));
     tieredSavingLabel_->setVisible(!tieredSavingLabel_->text().isEmpty());
 }
 
-void CostPage::showCost(const QJsonObject& cost) {
+void CostPage::showCost(const aws::riparium::CostReport& cost) {
     showComparison(cost);
-    const QJsonValue even = cost["breakEvenBytesIn"_L1];
-    const QString verdict = !even.isDouble() ? QString()
-                            : even.toDouble() == 0
-                                ? tr("Provisioned is cheaper than Serverless at any load that its brokers "
-                                     "and volumes can handle.")
-                                : tr("Provisioned is cheaper than Serverless above %1 written.")
-                                      .arg(format::byteRate(even.toDouble()));
+    const auto& even = cost.break_even_bytes_in;
+    const QString verdict =
+        !even.is_set() ? QString()
+        : *even == 0
+            ? tr("Provisioned is cheaper than Serverless at any load that its brokers "
+                 "and volumes can handle.")
+            : tr("Provisioned is cheaper than Serverless above %1 written.").arg(format::byteRate(*even));
     noteLabel_->setText(
         tr("Average while running in the last hour: %1 written, %2 read, %3 replicated (free). "
            "List prices for %4 as of %5; the Rates tab has the source of each. %6")
-            .arg(format::byteRate(cost["bytesIn"_L1].toDouble()),
-                 format::byteRate(cost["bytesOut"_L1].toDouble()),
-                 format::byteRate(cost["replicationBytes"_L1].toDouble()), ratesRegion_, ratesDate_,
-                 verdict));
+            .arg(format::byteRate(*cost.bytes_in), format::byteRate(*cost.bytes_out),
+                 format::byteRate(*cost.replication_bytes), ratesRegion_, ratesDate_, verdict));
     std::vector<Line> lines;
-    for (const ComparedOption& option : comparedOptions())
-        for (const QJsonValue it : cost[option.key]["lines"_L1].toArray()) {
-            const QString item = it["item"_L1].toString();
-            const double quantity = it["quantity"_L1].toDouble(),
-                         amount = quantity * it["rate"_L1].toDouble();
-            const bool known = it["rate"_L1].isDouble() || quantity == 0;
+    for (const ComparedOption& option : comparedOptions(cost))
+        for (const auto& it : *option.estimate.lines) {
+            const QString item = qt(*it.item);
+            const double quantity = *it.quantity, amount = quantity * *it.rate;
+            const bool known = it.rate.is_set() || quantity == 0;
             lines.push_back({option.key + u'/' + item,
                              {{option.title, qint64(lines.size())},
                               {itemText(item)},
                               {quantity < 100 ? QString::number(quantity, 'f', 2)
                                               : format::number(std::llround(quantity)),
                                quantity},
-                              rateCell(it["rate"_L1]),
+                              rateCell(it.rate),
                               {known ? moneyText(amount) : QString(format::none), amount}}});
         }
     const QString first = lines.empty() ? QString() : lines.front().key;
@@ -254,13 +248,13 @@ void CostPage::showCost(const QJsonObject& cost) {
     showChart(cost);
 }
 
-void CostPage::showChart(const QJsonObject& cost) {
-    TimeChart::Content content{cost["from"_L1].toInteger(), cost["step"_L1].toInt(1)};
+void CostPage::showChart(const aws::riparium::CostReport& cost) {
+    TimeChart::Content content{*cost.from, int(cost.step.value_or(1))};
     int colour = 0;
-    for (const ComparedOption& option : comparedOptions()) {
+    for (const ComparedOption& option : comparedOptions(cost)) {
         TimeChart::TimeSeries series{option.title, colour++, {}};
-        for (const QJsonValue value : cost[option.key]["curve"_L1].toArray())
-            series.values.push_back(value.toDouble(std::nan("")));
+        for (const auto& value : *option.estimate.curve)
+            series.values.push_back(value.value_or(std::nan("")));
         if (!std::ranges::all_of(series.values, [](double value) { return std::isnan(value); }))
             content.timeseries.push_back(std::move(series));
     }
@@ -274,13 +268,13 @@ void CostPage::editRate(const QString& item) {
                                      "empty to restore the list price."),
                                   window());
     QLineEdit* rate = dialog->addLine(
-        tr("Rate"), rates_[item].isDouble() ? QString::number(rates_[item].toDouble(), 'g', 8) : QString(),
-        {});
+        tr("Rate"), rates_[item].is_set() ? QString::number(*rates_[item], 'g', 8) : QString(), {});
     change(dialog, tr("Save"), [item, rate] {
         QString typed = rate->text().remove(u'$').replace(u',', u'.').trimmed();
         if (typed.startsWith(u'.')) typed.prepend(u'0');
-        return std::pair(u"riparium:PutRate"_s,
-                         QJsonObject{{u"item"_s, item}, {u"rate"_s, typed.isEmpty() ? QJsonValue() : typed}});
+        aws::AnyRequest request = aws::riparium::PutRate{item.toStdString()};
+        if (!typed.isEmpty()) request.input["rate"] = typed.toStdString(); // The account parses the text.
+        return request;
     });
 }
 
@@ -299,13 +293,11 @@ QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent) {
     card->body()->addLayout(row);
     const auto callAws = [&cluster, totals] {
         if (!totals->isVisible() || !cluster.account().isOpen()) return;
-        cluster.account().adopt(cluster.document(), cluster.dataDir(), totals,
-                                [&cluster, totals](const QJsonObject& known) {
-                                    cluster.account().call(u"riparium:GetCost"_s, known, totals,
-                                                           [totals](const QJsonObject& cost) {
-                                                               totals->setText(totalsText(cost));
-                                                           });
-                                });
+        const auto show = [totals](const auto& cost) { totals->setText(totalsText(cost)); };
+        cluster.account().adopt(
+            cluster.document(), cluster.dataDir(), totals, [=, &cluster](const QString& arn) {
+                cluster.account().call(aws::riparium::GetCost{arn.toStdString()}, totals, show);
+            });
     };
     auto* clock = new QTimer(card);
     QObject::connect(clock, &QTimer::timeout, card, callAws);

@@ -19,13 +19,13 @@ public:
 private:
     void refresh() override;
     QWidget* makeComparison();
-    void showRates(const QJsonObject& response);
-    void showComparison(const QJsonObject& cost);
-    void showCost(const QJsonObject& cost);
-    void showChart(const QJsonObject& cost);
+    void showRates(const aws::riparium::RateList& response);
+    void showComparison(const aws::riparium::CostReport& cost);
+    void showCost(const aws::riparium::CostReport& cost);
+    void showChart(const aws::riparium::CostReport& cost);
     void editRate(const QString& item);
 
-    std::map<QString, QJsonValue> rates_;
+    std::map<QString, aws::Member<double>> rates_;
     Choice *brokerType_, *replication_;
     QCheckBox* followerFetching_;
     struct OptionLabels {

@@ -1,5 +1,7 @@
 #include "ui/features/msk/identities_page.h"
 
+#include "aws/types/iam.h"
+#include "aws/types/kafka.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/form_dialog.h"
@@ -22,9 +24,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr auto defaultPolicyName = "kafka"_L1;
+constexpr auto defaultPolicyName = "kafka";
 constexpr auto accountTrustPolicy =
-    R"({"Statement": [{"Effect": "Allow", "Principal": {"AWS": "000000000000"}, "Action": "sts:AssumeRole"}]})"_L1;
+    R"({"Statement": [{"Effect": "Allow", "Principal": {"AWS": "000000000000"}, "Action": "sts:AssumeRole"}]})";
 
 Choice::Items policyTemplateItems() {
     return {{IdentitiesPage::tr("Producer"), u"producer"_s},
@@ -32,9 +34,30 @@ Choice::Items policyTemplateItems() {
             {IdentitiesPage::tr("Admin"), u"admin"_s}};
 }
 
+/// CreateUser or CreateRole.
+struct CreateIdentity : aws::AnyRequest {
+    struct Response : aws::iam::CreateUser::Response, aws::iam::CreateRole::Response {
+        void fields(base::JsonFields& f) {
+            CreateUserResponse::fields(f);
+            CreateRoleResponse::fields(f);
+        }
+    };
+};
+
+/// A blank `document` deletes the policy.
+aws::AnyRequest inlinePolicyRequest(const aws::riparium::Identity& identity, const std::string& policy,
+                                    const QString& document) {
+    const bool isRole = *identity.kind == "Role";
+    if (document.trimmed().isEmpty()) {
+        if (isRole) return aws::iam::DeleteRolePolicy{*identity.name, policy};
+        return aws::iam::DeleteUserPolicy{*identity.name, policy};
+    }
+    if (isRole) return aws::iam::PutRolePolicy{*identity.name, policy, document.toStdString()};
+    return aws::iam::PutUserPolicy{*identity.name, policy, document.toStdString()};
+}
+
 /// Pretty-prints a policy that was stored as a single line.
-QString formattedPolicy(const QJsonObject& identity, const QString& policy) {
-    const QString text = identity["policies"_L1][policy].toString();
+QString formattedPolicy(const QString& text) {
     const QJsonDocument parsed = QJsonDocument::fromJson(text.toUtf8());
     return text.contains(u'\n') || parsed.isNull() ? text : QString::fromUtf8(parsed.toJson());
 }
@@ -44,16 +67,18 @@ QString formattedPolicy(const QJsonObject& identity, const QString& policy) {
 IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     : AccountPage(cluster, parent), tabs_(new QTabWidget(this)) {
     credentials_ = makeButton(tr("Credentials…"), "credentials", this, [this] {
-        const QJsonObject it = selected();
-        const QString name = textAt(it, u"name"_s);
-        change(textAt(it, u"kind"_s) == "Role"_L1 ? u"sts:AssumeRole"_s : u"sts:GetSessionToken"_s,
-               {{u"UserName"_s, name},
-                {u"RoleArn"_s, it["arn"_L1]},
-                {u"RoleSessionName"_s, u"riparium"_s},
-                {u"DurationSeconds"_s, 43'200}},
-               [this, name](const QJsonObject& response) {
-                   showCredentials(name, response["Credentials"_L1].toObject());
-               });
+        constexpr int seconds = 43'200;
+        const aws::riparium::Identity it = selected();
+        const auto show = [this, it](const auto& response) {
+            showCredentials(qt(*it.name), *response.credentials);
+        };
+        if (*it.kind == "Role")
+            change(aws::sts::AssumeRole{.role_arn = *it.arn,
+                                        .role_session_name = "riparium",
+                                        .duration_seconds = seconds},
+                   show);
+        else
+            change(aws::sts::GetSessionToken{.duration_seconds = seconds, .user_name = it.name}, show);
     });
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
     QPushButton* add = makeButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
@@ -92,17 +117,14 @@ QWidget* IdentitiesPage::buildPolicy() {
     templates->setMenu(new QMenu(templates));
     for (const auto& [title, use] : policyTemplateItems())
         templates->menu()->addAction(title, this, [this, word = use.toString()] {
-            callAws(u"riparium:GetPolicyTemplate"_s, {{u"use"_s, word}}, [this](const QJsonObject& response) {
-                editor_->selectAll();
-                editor_->insertPlainText(textAt(response, u"policy"_s)); // Keeps the undo history.
-            });
+            callAws(aws::riparium::GetPolicyTemplate{arn(), word.toStdString()},
+                    [this](const auto& response) {
+                        editor_->selectAll();
+                        editor_->insertPlainText(qt(*response.policy)); // Keeps the undo history.
+                    });
         });
     save_ = makeButton(tr("Save"), "savePolicy", tab, [this] {
-        const QString text = editor_->toPlainText();
-        const auto [operation, in] =
-            identityCall(text.trimmed().isEmpty() ? u"iam:Delete%1Policy"_s : u"iam:Put%1Policy"_s,
-                         {{u"PolicyName"_s, qt(policy_->text())}, {u"PolicyDocument"_s, text}});
-        change(operation, in);
+        change(inlinePolicyRequest(selected(), policy_->text(), editor_->toPlainText()));
     });
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(lineOf({policy_, templates}, {save_}));
@@ -140,36 +162,34 @@ QWidget* IdentitiesPage::buildSimulator() {
 }
 
 void IdentitiesPage::refresh() {
-    callAws(u"riparium:GetAccount"_s, {}, [this](const QJsonObject& account) {
-        endpoint_ = textAt(account, u"endpoint"_s);
-        actions_ = account["actions"_L1].toArray();
+    callAws(aws::riparium::GetAccount(), [this](const auto& account) {
+        endpoint_ = qt(*account.endpoint);
+        actions_ = *account.actions;
         enforcementNote_->setText(
             !cluster().layout().listeners.iam
                 ? tr("This cluster's IAM listener is disabled. Enable it under Security.")
-            : account["anyCredentials"_L1].toBool()
+            : *account.any_credentials
                 ? tr("Policies apply to these identities. Unknown access keys from your own "
                      "operating-system user act as the root, unless you turn that off under "
                      "AWS account.")
                 : tr("Only these identities can authenticate with IAM."));
     });
     cluster().account().call(
-        u"kafka:GetClusterPolicy"_s, {{u"clusterArn"_s, arn()}}, this,
-        [this](const QJsonObject& response) { clusterPolicy_ = textAt(response, u"policy"_s); },
+        aws::kafka::GetClusterPolicy{arn()}, this,
+        [this](const auto& response) { clusterPolicy_ = qt(*response.policy); },
         [this](const QString&) { clusterPolicy_.clear(); });
-    callAws(u"riparium:ListIdentities"_s, {},
-            [this](const QJsonObject& response) { showIdentities(response["identities"_L1].toArray()); });
+    callAws(aws::riparium::ListIdentities(),
+            [this](const auto& response) { showIdentities(*response.identities); });
 }
 
-void IdentitiesPage::showIdentities(const QJsonArray& identities) {
+void IdentitiesPage::showIdentities(const std::vector<aws::riparium::Identity>& identities) {
     const bool more = identities.size() > identities_.size();
     identities_ = identities;
     std::vector<Line> lines;
     QString fresh;
-    for (const QJsonValue it : identities) {
-        const QString arn = it["arn"_L1].toString();
-        lines.push_back(
-            {arn,
-             {{it["name"_L1].toString(), {}, arn}, {it["kind"_L1] == "Role"_L1 ? tr("role") : tr("user")}}});
+    for (const auto& it : identities) {
+        const QString arn = qt(*it.arn);
+        lines.push_back({arn, {{qt(*it.name), {}, arn}, {*it.kind == "Role" ? tr("role") : tr("user")}}});
         if (fresh.isEmpty() || arn == arnToSelect_) fresh = arn;
     }
     list_->set(std::move(lines));
@@ -177,27 +197,25 @@ void IdentitiesPage::showIdentities(const QJsonArray& identities) {
     onSelectionChanged();
 }
 
-QJsonObject IdentitiesPage::selected() const {
-    for (const QJsonValue it : identities_)
-        if (it["arn"_L1] == list_->key()) return it.toObject();
+aws::riparium::Identity IdentitiesPage::selected() const {
+    for (const auto& it : identities_)
+        if (qt(*it.arn) == list_->key()) return it;
     return {};
 }
 
-std::pair<QString, QJsonObject> IdentitiesPage::identityCall(const QString& operation, QJsonObject in) const {
-    const QString kind = textAt(selected(), u"kind"_s);
-    in[kind + u"Name"_s] = textAt(selected(), u"name"_s);
-    return {operation.arg(kind), in};
+QString IdentitiesPage::storedPolicy() const {
+    return qt(selected().policies.edit()[policy_->text()]);
 }
 
 void IdentitiesPage::onSelectionChanged() {
-    const QJsonObject it = selected();
+    const aws::riparium::Identity it = selected();
     for (QPushButton* button : {credentials_, remove_})
-        enableUnless(button, it.isEmpty() ? tr("Select a user or a role first.") : QString());
-    tabs_->setVisible(!it.isEmpty());
-    if (it.isEmpty()) return;
+        enableUnless(button, !it.arn.is_set() ? tr("Select a user or a role first.") : QString());
+    tabs_->setVisible(it.arn.is_set());
+    if (!it.arn.is_set()) return;
     Choice::Items names;
-    for (const QString& name : it["policies"_L1].toObject().keys()) names.emplaceBack(name, name);
-    if (names.isEmpty()) names.emplaceBack(defaultPolicyName, QString(defaultPolicyName));
+    for (const auto& [name, document] : *it.policies) names.emplaceBack(qt(name), qt(name));
+    if (names.isEmpty()) names.emplaceBack(qt(defaultPolicyName), qt(defaultPolicyName));
     policy_->setItems(names);
     showPolicy();
     simulate();
@@ -206,16 +224,14 @@ void IdentitiesPage::onSelectionChanged() {
 void IdentitiesPage::showPolicy() {
     const QString key = list_->key() + u' ' + qt(policy_->text());
     openPolicyKey_ = key;
-    const QString text =
-        drafts_.contains(key) ? drafts_[key] : formattedPolicy(selected(), qt(policy_->text()));
+    const QString text = drafts_.contains(key) ? drafts_[key] : formattedPolicy(storedPolicy());
     if (text != editor_->toPlainText()) editor_->setPlainText(text);
     check();
 }
 
 void IdentitiesPage::check() {
     const QString text = editor_->toPlainText();
-    const bool isKept = text == formattedPolicy(selected(), qt(policy_->text())) ||
-                        text == selected().value("policies"_L1)[qt(policy_->text())].toString();
+    const bool isKept = text == formattedPolicy(storedPolicy()) || text == storedPolicy();
     drafts_.erase(openPolicyKey_);
     if (!isKept) drafts_[openPolicyKey_] = text;
     const auto showMessage = [this, isKept](const QString& adviceText, style::Tone tone) {
@@ -223,57 +239,54 @@ void IdentitiesPage::check() {
         style::setTone(lintLabel_, tone);
         enableUnless(save_, tone == style::Tone::bad ? adviceText : isKept ? tr("No changes.") : QString());
     };
-    const QStringList attached = selected().value("attached"_L1).toVariant().toStringList();
+    const QStringList attached = qtList(*selected().attached);
     if (text.trimmed().isEmpty())
         return showMessage(attached.isEmpty()
                                ? tr("Without a policy, all actions are denied. Start from a template.")
                                : tr("No inline policy. Attached policies: %1.").arg(attached.join(u", "_s)),
                            style::Tone::muted);
-    callAws(
-        u"riparium:CheckPolicy"_s, {{u"policy"_s, text}},
-        [this, showMessage, text](const QJsonObject& response) {
-            if (text != editor_->toPlainText()) return;
-            constexpr qsizetype maxShown = 5;
-            QStringList advice = response["advice"_L1].toVariant().toStringList();
-            if (advice.size() > maxShown)
-                advice =
-                    advice.first(maxShown - 1)
-                    << tr("%1 more will be shown when these are fixed.").arg(advice.size() - maxShown + 1);
-            if (response.contains("error"_L1))
-                return showMessage(textAt(response, u"error"_s), style::Tone::bad);
-            showMessage(advice.isEmpty() ? tr("Policy is valid.") : advice.join(u'\n'),
-                        advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
-        });
+    callAws(aws::riparium::CheckPolicy{text.toStdString()}, [this, showMessage, text](const auto& response) {
+        if (text != editor_->toPlainText()) return;
+        constexpr qsizetype maxShown = 5;
+        QStringList advice = qtList(*response.advice);
+        if (advice.size() > maxShown)
+            advice = advice.first(maxShown - 1)
+                     << tr("%1 more will be shown when these are fixed.").arg(advice.size() - maxShown + 1);
+        if (response.error.is_set()) return showMessage(qt(*response.error), style::Tone::bad);
+        showMessage(advice.isEmpty() ? tr("Policy is valid.") : advice.join(u'\n'),
+                    advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
+    });
 }
 
 void IdentitiesPage::simulate() {
     const auto lines = std::make_shared<std::vector<Line>>();
-    for (const QJsonValue action : std::as_const(actions_)) {
-        const QString kind = action["resource"_L1].toString(), name = action["name"_L1].toString();
+    for (const auto& action : actions_) {
+        const QString kind = qt(*action.resource), name = qt(*action.name);
         const QString resource = kind == "cluster"_L1
-                                     ? arn()
-                                     : QString(arn()).replace(":cluster/"_L1, u':' + kind + u'/') + u'/' +
+                                     ? qt(arn())
+                                     : qt(arn()).replace(":cluster/"_L1, u':' + kind + u'/') + u'/' +
                                            (kind == "topic"_L1 ? topic_ : group_)->text();
-        QJsonObject in{{u"PolicySourceArn"_s, list_->key()},
-                       {u"ActionNames"_s, QJsonArray{name}},
-                       {u"ResourceArns"_s, QJsonArray{resource}}};
-        if (!clusterPolicy_.isEmpty()) in["ResourcePolicy"_L1] = clusterPolicy_;
-        callAws(u"iam:SimulatePrincipalPolicy"_s, in,
-                [this, lines, name, resource](const QJsonObject& response) {
-                    const QJsonValue result = response["EvaluationResults"_L1][0];
-                    const QString decision = result["EvalDecision"_L1].toString(),
-                                  by = result["MatchedStatements"_L1][0]["SourcePolicyId"_L1].toString();
-                    lines->push_back({name,
-                                      {{name.section(u':', 1), qint64(lines->size()), resource},
-                                       {decision == "allowed"_L1        ? tr("✓ allowed")
-                                        : decision == "explicitDeny"_L1 ? tr("explicit deny")
-                                                                        : tr("implicit deny"),
-                                        {},
-                                        {},
-                                        decision == "explicitDeny"_L1},
-                                       {by, {}, by}}});
-                    if (std::ssize(*lines) == actions_.size()) decisions_->set(*lines);
-                });
+        aws::iam::SimulatePrincipalPolicy in{.policy_source_arn = list_->key().toStdString(),
+                                             .action_names = {*action.name},
+                                             .resource_arns = std::vector{resource.toStdString()}};
+        if (!clusterPolicy_.isEmpty()) in.resource_policy = clusterPolicy_.toStdString();
+        callAws(in, [this, lines, name, resource](const auto& response) {
+            if (response.evaluation_results->empty()) return;
+            const aws::iam::EvaluationResult& result = response.evaluation_results->front();
+            const auto& matched = *result.matched_statements;
+            const QString decision = qt(*result.eval_decision),
+                          by = matched.empty() ? QString() : qt(*matched[0].source_policy_id);
+            lines->push_back({name,
+                              {{name.section(u':', 1), qint64(lines->size()), resource},
+                               {decision == "allowed"_L1        ? tr("✓ allowed")
+                                : decision == "explicitDeny"_L1 ? tr("explicit deny")
+                                                                : tr("implicit deny"),
+                                {},
+                                {},
+                                decision == "explicitDeny"_L1},
+                               {by, {}, by}}});
+            if (lines->size() == actions_.size()) decisions_->set(*lines);
+        });
     }
 }
 
@@ -285,33 +298,33 @@ void IdentitiesPage::add() {
     auto* use = new Choice(tr("Template"), policyTemplateItems(), dialog);
     dialog->form().addRow(tr("Type"), kind);
     dialog->form().addRow(tr("Template"), use);
-    const auto named = [=] { return QJsonObject{{qt(kind->text()) + u"Name"_s, name->text().trimmed()}}; };
-    const auto create = [=] {
-        QJsonObject in = named();
-        in["AssumeRolePolicyDocument"_L1] = accountTrustPolicy;
-        return std::pair(u"iam:Create"_s + qt(kind->text()), in);
+    const auto named = [=] { return name->text().trimmed().toStdString(); };
+    const auto create = [=]() -> CreateIdentity {
+        if (kind->text() == "User") return {aws::iam::CreateUser{.user_name = named()}};
+        return {
+            aws::iam::CreateRole{.role_name = named(), .assume_role_policy_document = accountTrustPolicy}};
     };
-    change(dialog, tr("Add"), create, [=, this](const QJsonObject& made) {
-        const QString word = qt(kind->text());
-        arnToSelect_ = textAt(made, word + u".Arn"_s);
-        callAws(u"riparium:GetPolicyTemplate"_s, {{u"use"_s, qt(use->text())}},
-                [this, word, in = named()](const QJsonObject& response) mutable {
-                    in["PolicyName"_L1] = defaultPolicyName;
-                    in["PolicyDocument"_L1] = response["policy"_L1];
-                    change(u"iam:Put%1Policy"_s.arg(word), in);
-                });
+    change(dialog, tr("Add"), create, [=, this](const CreateIdentity::Response& made) {
+        const aws::riparium::Identity identity{.name = named(), .kind = kind->text()};
+        arnToSelect_ = qt(made.user->arn.value_or(*made.role->arn));
+        callAws(aws::riparium::GetPolicyTemplate{arn(), use->text()}, [this, identity](const auto& response) {
+            change(inlinePolicyRequest(identity, defaultPolicyName, qt(*response.policy)));
+        });
     });
 }
 
 void IdentitiesPage::remove() {
     auto* dialog = new FormDialog(
-        cluster(), tr("Remove %1?").arg(textAt(selected(), u"name"_s)),
+        cluster(), tr("Remove %1?").arg(qt(*selected().name)),
         tr("Its policies and access keys are deleted too. Connected clients that use it lose all access."),
         window());
-    change(dialog, tr("Remove"), [what = identityCall(u"iam:Delete%1"_s)] { return what; });
+    change(dialog, tr("Remove"), [it = selected()]() -> aws::AnyRequest {
+        if (*it.kind == "Role") return aws::iam::DeleteRole{*it.name};
+        return aws::iam::DeleteUser{*it.name};
+    });
 }
 
-void IdentitiesPage::showCredentials(const QString& name, const QJsonObject& credentials) {
+void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Credentials& credentials) {
     auto* dialog =
         new FormDialog(cluster(), tr("Credentials of %1").arg(name),
                        tr("Valid for 12 hours. Add this to ~/.aws/config and start the client with "
@@ -322,10 +335,9 @@ void IdentitiesPage::showCredentials(const QString& name, const QJsonObject& cre
     profile->setObjectName(u"profile"_s);
     profile->setText(
         u"[profile riparium-%1]\nregion = %2\n%3aws_access_key_id = %4\naws_secret_access_key = %5\naws_session_token = %6\n"_s
-            .arg(name, arn().section(u':', 3, 3),
-                 endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
-                 textAt(credentials, u"AccessKeyId"_s), textAt(credentials, u"SecretAccessKey"_s),
-                 textAt(credentials, u"SessionToken"_s)));
+            .arg(name, region(), endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
+                 qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
+                 qt(*credentials.session_token)));
     profile->setMinimumWidth(fontMetrics().averageCharWidth() * 90);
     dialog->form().addRow(profile);
     if (endpoint_.isEmpty()) {

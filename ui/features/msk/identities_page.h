@@ -2,6 +2,7 @@
 // credentials. UI thread.
 #pragma once
 
+#include "aws/types/sts.h"
 #include "ui/features/msk/account_page.h"
 
 class QLabel;
@@ -19,21 +20,21 @@ private:
     void refresh() override;
     QWidget* buildPolicy();
     QWidget* buildSimulator();
-    /// Returns the selected user or role, or an empty object.
-    QJsonObject selected() const;
-    /// Builds a call for the selected identity: "%1" in `operation` becomes "User" or "Role", and its name is
-    /// added to `in`.
-    std::pair<QString, QJsonObject> identityCall(const QString& operation, QJsonObject in = {}) const;
-    void showIdentities(const QJsonArray& identities);
+    /// Returns the selected user or role, or an identity without members.
+    aws::riparium::Identity selected() const;
+    /// Returns the saved text of the open policy.
+    QString storedPolicy() const;
+    void showIdentities(const std::vector<aws::riparium::Identity>& identities);
     void onSelectionChanged();
     void showPolicy();
     void check();
     void simulate();
     void add();
     void remove();
-    void showCredentials(const QString& name, const QJsonObject& credentials);
+    void showCredentials(const QString& name, const aws::sts::Credentials& credentials);
 
-    QJsonArray identities_, actions_;
+    std::vector<aws::riparium::Identity> identities_;
+    std::vector<aws::riparium::ClusterAction> actions_;
     QString endpoint_, clusterPolicy_;
     QString arnToSelect_;               ///< The ARN of the new identity to select.
     QString openPolicyKey_;             ///< Key of the open policy: "<ARN> <policy name>".

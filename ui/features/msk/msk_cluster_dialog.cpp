@@ -1,5 +1,6 @@
 #include "ui/features/msk/msk_cluster_dialog.h"
 
+#include "aws/types/kafka.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -18,10 +19,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QJsonObject enabled(bool on) {
-    return {{u"enabled"_s, on}};
-}
 
 Choice::Items literalItems(const QStringList& words) {
     Choice::Items items;
@@ -54,7 +51,7 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
         create_->setEnabled(false);
         account_.expectCluster();
         account_.call(
-            u"kafka:CreateClusterV2"_s, request(), this, [this](const QJsonObject&) { accept(); },
+            request(), this, [this](const auto&) { accept(); },
             [this](const QString& why) {
                 account_.takeClusterExpected();
                 showMessage(why);
@@ -119,23 +116,23 @@ void MskClusterDialog::buildForm() {
 void MskClusterDialog::loadOptions() {
     const auto failed = [this](const QString& why) { showMessage(why); };
     account_.call(
-        u"kafka:ListKafkaVersions"_s, {}, this,
-        [this](const QJsonObject& response) {
+        aws::kafka::ListKafkaVersions(), this,
+        [this](const auto& response) {
             QStringList names;
-            for (const QJsonValue it : response["kafkaVersions"_L1].toArray())
-                if (it["status"_L1] == "ACTIVE"_L1) names.prepend(it["version"_L1].toString());
+            for (const auto& it : *response.kafka_versions)
+                if (*it.status == "ACTIVE") names.prepend(qt(*it.version));
             version_->setItems(literalItems(names));
         },
         failed);
     account_.call(
-        u"riparium:GetAccount"_s, {}, this,
-        [this](const QJsonObject& response) {
+        aws::riparium::GetAccount(), this,
+        [this](const auto& response) {
             Choice::Items types;
-            for (const QJsonValue it : response["instanceTypes"_L1].toArray())
+            for (const auto& it : *response.instance_types)
                 types.emplaceBack(tr("%1 · %2 vCPU, %3 GiB, %4 partitions")
-                                      .arg(it["name"_L1].toString(), valueText(it["vcpus"_L1]),
-                                           valueText(it["memoryGib"_L1]), valueText(it["partitions"_L1])),
-                                  it["name"_L1].toString());
+                                      .arg(qt(*it.name), format::number(*it.vcpus),
+                                           format::number(*it.memory_gib), format::number(*it.partitions)),
+                                  qt(*it.name));
             brokerType_->setItems(types);
             brokerType_->choose(u"kafka.m7g.large"_s);
             brokerType_->setMinimumWidth(
@@ -154,47 +151,44 @@ void MskClusterDialog::updateForm() {
     errorLabel_->hide();
     layout()->activate();
     resize(width(), heightForWidth(width()));
-    const QJsonObject shape{{u"instanceType"_s, qt(brokerType_->text())},
-                            {u"brokers"_s, zones_->number() * brokers_->value()},
-                            {u"volumeSize"_s, storage_->value()}};
-    account_.call(u"riparium:GetEstimate"_s, shape, this, [this, serverless](const QJsonObject& cost) {
-        const QJsonValue total = valueAt(cost, serverless ? u"serverless.total"_s : u"provisioned.total"_s);
+    const aws::riparium::GetEstimate shape{.instance_type = brokerType_->text(),
+                                           .brokers = zones_->number() * brokers_->value(),
+                                           .volume_size = storage_->value()};
+    account_.call(shape, this, [this, serverless](const auto& cost) {
+        const auto total = (serverless ? cost.serverless : cost.provisioned)->total;
         style::styleLabel(price_, style::Text::strong);
         price_->setText(tr("On AWS, without traffic: %1 a month").arg(moneyText(total)));
     });
 }
 
-QJsonObject MskClusterDialog::request() const {
-    QJsonArray subnets;
+aws::AnyRequest MskClusterDialog::request() const {
+    std::vector<std::string> subnets;
     for (int zone = 1; zone <= zones_->number(); ++zone)
-        subnets.append(u"subnet-%1"_s.arg(zone, 17, 10, QChar(u'0')));
-    QJsonObject in{{u"clusterName"_s, name_->text().trimmed()}};
+        subnets.push_back(u"subnet-%1"_s.arg(zone, 17, 10, QChar(u'0')).toStdString());
+    aws::kafka::CreateClusterV2 in{.cluster_name = name_->text().trimmed().toStdString()};
     if (clusterType_->number() == 1) {
-        in["serverless"_L1] = QJsonObject{
-            {u"vpcConfigs"_s, QJsonArray{QJsonObject{{u"subnetIds"_s, subnets}}}},
-            {u"clientAuthentication"_s, QJsonObject{{u"sasl"_s, QJsonObject{{u"iam"_s, enabled(true)}}}}}};
+        auto& serverless = in.serverless.edit();
+        serverless.vpc_configs.edit().push_back({.subnet_ids = subnets});
+        serverless.client_authentication.edit().sasl.edit().iam.edit().enabled = true;
         return in;
     }
-    QJsonObject brokers{{u"instanceType"_s, qt(brokerType_->text())}, {u"clientSubnets"_s, subnets}};
+    auto& provisioned = in.provisioned.edit();
+    provisioned.kafka_version = version_->text();
+    provisioned.number_of_broker_nodes = zones_->number() * brokers_->value();
+    provisioned.enhanced_monitoring = monitoring_->text();
+    provisioned.encryption_info.edit().encryption_in_transit.edit().client_broker = encryption_->text();
+    if (!tiered_->isHidden() && tiered_->isChecked()) provisioned.storage_mode = "TIERED";
+    auto& brokers = provisioned.broker_node_group_info.edit();
+    brokers = {.client_subnets = subnets, .instance_type = brokerType_->text()};
     if (!storage_->isHidden())
-        brokers["storageInfo"_L1] =
-            QJsonObject{{u"ebsStorageInfo"_s, QJsonObject{{u"volumeSize"_s, storage_->value()}}}};
-    const QJsonObject exporter{{u"enabledInBroker"_s, prometheus_->isChecked()}};
-    QJsonObject provisioned{
-        {u"brokerNodeGroupInfo"_s, brokers},
-        {u"kafkaVersion"_s, qt(version_->text())},
-        {u"numberOfBrokerNodes"_s, zones_->number() * brokers_->value()},
-        {u"enhancedMonitoring"_s, qt(monitoring_->text())},
-        {u"openMonitoring"_s, QJsonObject{{u"prometheus"_s, QJsonObject{{u"jmxExporter"_s, exporter},
-                                                                        {u"nodeExporter"_s, exporter}}}}},
-        {u"encryptionInfo"_s,
-         QJsonObject{{u"encryptionInTransit"_s, QJsonObject{{u"clientBroker"_s, qt(encryption_->text())}}}}},
-        {u"clientAuthentication"_s,
-         QJsonObject{{u"unauthenticated"_s, enabled(unauthenticated_->isChecked())},
-                     {u"sasl"_s, QJsonObject{{u"iam"_s, enabled(iam_->isChecked())},
-                                             {u"scram"_s, enabled(scram_->isChecked())}}}}}};
-    if (!tiered_->isHidden() && tiered_->isChecked()) provisioned["storageMode"_L1] = u"TIERED"_s;
-    in["provisioned"_L1] = provisioned;
+        brokers.storage_info.edit().ebs_storage_info.edit().volume_size = storage_->value();
+    auto& prometheus = provisioned.open_monitoring.edit().prometheus.edit();
+    prometheus.jmx_exporter.edit().enabled_in_broker = prometheus_->isChecked();
+    prometheus.node_exporter.edit().enabled_in_broker = prometheus_->isChecked();
+    auto& authentication = provisioned.client_authentication.edit();
+    authentication.unauthenticated.edit().enabled = unauthenticated_->isChecked();
+    authentication.sasl.edit().iam.edit().enabled = iam_->isChecked();
+    authentication.sasl.edit().scram.edit().enabled = scram_->isChecked();
     return in;
 }
 
@@ -216,18 +210,17 @@ void importCluster(AccountLink& account, QWidget* window) {
             account.takeClusterExpected();
             showMessageBox(window, title, MskClusterDialog::tr("%1 was not imported. %2").arg(path, why));
         };
-        const auto done = [=](const QJsonObject& response) {
-            if (const QStringList guesses = response["guesses"_L1].toVariant().toStringList();
-                !guesses.isEmpty())
+        const auto done = [=](const auto& response) {
+            if (const QStringList guesses = qtList(*response.guesses); !guesses.isEmpty())
                 showMessageBox(window, title,
                                MskClusterDialog::tr("The cluster is imported as %1.")
-                                   .arg(response["clusterArn"_L1].toString().section(u'/', 1, 1)),
+                                   .arg(qt(*response.cluster_arn).section(u'/', 1, 1)),
                                u"• "_s + guesses.join(u"\n\n• "_s));
         };
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly)) return refused(file.errorString());
         account.expectCluster();
-        account.call(u"riparium:ImportCluster"_s, {{u"text"_s, QString::fromUtf8(file.read(1 << 20))}},
+        account.call(aws::riparium::ImportCluster{QString::fromUtf8(file.read(1 << 20)).toStdString()},
                      window, done, refused);
     });
 }

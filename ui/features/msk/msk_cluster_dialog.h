@@ -26,7 +26,7 @@ private:
     void buildForm();
     void loadOptions();
     void updateForm();
-    QJsonObject request() const;
+    aws::AnyRequest request() const;
     void showMessage(const QString& problem);
 
     AccountLink& account_;

@@ -174,19 +174,19 @@ QWidget* MskPage::buildExport() {
 }
 
 void MskPage::refresh() {
-    callAws(u"riparium:GetAccount"_s, {}, [this](const QJsonObject& response) { showAccount(response); });
-    callAws(u"kafka:ListClusterOperations"_s, {},
-            [this](const QJsonObject& response) { showOperations(response); });
-    callAws(u"kafka:DescribeClusterV2"_s, {}, [this](const QJsonObject& response) {
-        clusterInfo_ = response["clusterInfo"_L1].toObject();
+    callAws(aws::riparium::GetAccount(), [this](const auto& account) {
+        endpoint_ = qt(*account.endpoint);
+        showEndpoint();
+    });
+    callAws(aws::kafka::ListClusterOperations{arn()},
+            [this](const auto& response) { showOperations(response); });
+    callAws(aws::kafka::DescribeClusterV2{arn()}, [this](const auto& response) {
+        clusterInfo_ = *response.cluster_info;
         if (configurations_->isVisible()) configurations_->refresh(clusterInfo_);
         if (exportFormat_->isVisible()) exportText();
-        const auto show = [this](const QJsonObject& strings) {
-            bootstrap_ = strings;
-            showFacts();
-        };
-        cluster().account().call(u"kafka:GetBootstrapBrokers"_s, {{u"clusterArn"_s, arn()}}, this, show,
-                                 [show](const QString&) { show({}); });
+        cluster().account().call(
+            aws::kafka::GetBootstrapBrokers{arn()}, this, [this](const auto& brokers) { showFacts(brokers); },
+            [this](const QString&) { showFacts({}); });
     });
 }
 
@@ -194,8 +194,7 @@ void MskPage::showEndpoint() {
     const bool on = !endpoint_.isEmpty();
     QString line = u"export AWS_ENDPOINT_URL="_s + endpoint_;
     // boto3 reads AWS_DEFAULT_REGION, and the other SDKs read AWS_REGION.
-    if (const QString region = arn().section(u':', 3, 3); !region.isEmpty())
-        line += u" AWS_DEFAULT_REGION=%1 AWS_REGION=%1"_s.arg(region);
+    if (!region().isEmpty()) line += u" AWS_DEFAULT_REGION=%1 AWS_REGION=%1"_s.arg(region());
     if (line != environment_->text()) environment_->setText(line);
     environment_->setVisible(on);
     command_->setVisible(on);
@@ -209,41 +208,39 @@ void MskPage::showEndpoint() {
 
 void MskPage::toggleEndpoint() {
     cluster().account().setEndpointEnabled(
-        endpoint_.isEmpty(), this, [this](const QJsonObject&) { poll(); },
+        endpoint_.isEmpty(), this, [this](const auto&) { poll(); },
         [this](const QString& why) { banner().showMessage(Banner::Kind::bad, why); });
 }
 
-void MskPage::showAccount(const QJsonObject& account) {
-    endpoint_ = textAt(account, u"endpoint"_s);
-    showEndpoint();
-}
-
-void MskPage::showFacts() {
+void MskPage::showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers) {
+    // The rows are looked up by AWS's names, which their commands also show.
+    const base::JsonObject info = base::to_json(clusterInfo_);
+    std::map<QString, base::Json> bootstrap;
+    for (const auto& member : base::to_json(brokers)) bootstrap[qt(member.key())] = member.value();
     std::vector<Line> lines;
-    const auto add = [&](const QString& title, const QJsonValue& value, const QString& call,
+    const auto add = [&](const QString& title, const base::Json& value, const QString& call,
                          const QString& command, const QString& query) {
-        if (value.isUndefined() || value.isNull()) return;
         const bool isBad = query == "ClusterInfo.StateInfo.Message"_L1;
         lines.push_back(
             {query,
              {{title, qint64(lines.size())}, {valueText(value), {}, valueText(value), isBad}, {call}}});
         commands_[query] = u"aws --endpoint-url %1 --region %5 kafka %2 --cluster-arn %3 --query %4"_s.arg(
-            endpoint_, command, arn(), query, arn().section(u':', 3, 3));
+            endpoint_, command, qt(arn()), query, region());
     };
     for (const auto& [title, path] : consoleSummaryFields()) {
-        add(title, valueAt(clusterInfo_, path), u"DescribeClusterV2"_s, u"describe-cluster-v2"_s,
-            u"ClusterInfo."_s + toCliQuery(path));
+        if (const base::Json* value = base::value_at(info, path.toStdString()))
+            add(title, *value, u"DescribeClusterV2"_s, u"describe-cluster-v2"_s,
+                u"ClusterInfo."_s + toCliQuery(path));
         if (path != "clusterArn"_L1) continue;
-        for (const QString& key : bootstrap_.keys())
-            add(tr("Bootstrap, %1").arg(bootstrapListenerLabel(key)), bootstrap_[key],
-                u"GetBootstrapBrokers"_s, u"get-bootstrap-brokers"_s, toCliQuery(key));
+        for (const auto& [key, addresses] : bootstrap)
+            add(tr("Bootstrap, %1").arg(bootstrapListenerLabel(key)), addresses, u"GetBootstrapBrokers"_s,
+                u"get-bootstrap-brokers"_s, toCliQuery(key));
     }
     summaryTable_->set(std::move(lines));
     if (summaryTable_->key().isEmpty()) summaryTable_->select(u"ClusterInfo.State"_s);
     showCommand();
-    const QJsonObject tags = clusterInfo_["tags"_L1].toObject();
     std::vector<Line> tagged;
-    for (const QString& key : tags.keys()) tagged.push_back({key, {{key}, {tags[key].toString()}}});
+    for (const auto& [key, value] : *clusterInfo_.tags) tagged.push_back({qt(key), {{qt(key)}, {qt(value)}}});
     tags_->set(std::move(tagged));
 }
 
@@ -252,23 +249,23 @@ void MskPage::showCommand() {
         command_->setText(line);
 }
 
-void MskPage::showOperations(const QJsonObject& response) {
+void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& response) {
     std::vector<Line> lines;
-    for (const QJsonValue it : response["clusterOperationInfoList"_L1].toArray()) {
+    for (const auto& it : *response.cluster_operation_info_list) {
         QStringList steps;
-        for (const QJsonValue step : it["operationSteps"_L1].toArray()) {
-            const QString state = step["stepInfo"_L1]["stepStatus"_L1].toString();
+        for (const auto& step : *it.operation_steps) {
+            const QString state = qt(*step.step_info->step_status);
             steps << (state == "COMPLETED"_L1     ? u"✓ "_s
                       : state == "IN_PROGRESS"_L1 ? u"▸ "_s
                                                   : u"· "_s) +
-                         step["stepName"_L1].toString();
+                         qt(*step.step_name);
         }
-        const QString error = it["errorInfo"_L1]["errorString"_L1].toString(),
+        const QString error = qt(*it.error_info->error_string),
                       details = error.isEmpty() ? steps.join(u"  "_s) : error;
-        lines.push_back({it["operationArn"_L1].toString(),
-                         {timeCell(it["creationTime"_L1]),
-                          {it["operationType"_L1].toString()},
-                          {it["operationState"_L1].toString(), {}, {}, !error.isEmpty()},
+        lines.push_back({qt(*it.operation_arn),
+                         {timeCell(it.creation_time->ms),
+                          {qt(*it.operation_type)},
+                          {qt(*it.operation_state), {}, {}, !error.isEmpty()},
                           {details, {}, details, !error.isEmpty()}}});
     }
     operations_->set(std::move(lines));
@@ -280,21 +277,18 @@ void MskPage::addTag() {
     QLineEdit *key = dialog->addLine(tr("Key"), {}, u"team"_s),
               *value = dialog->addLine(tr("Value"), {}, u"payments"_s);
     change(dialog, tr("Add"), [=, this] {
-        return std::pair(u"kafka:TagResource"_s,
-                         QJsonObject{{u"resourceArn"_s, arn()},
-                                     {u"tags"_s, QJsonObject{{key->text().trimmed(), value->text()}}}});
+        return aws::kafka::TagResource{arn(),
+                                       {{key->text().trimmed().toStdString(), value->text().toStdString()}}};
     });
 }
 
 void MskPage::removeTag() {
-    const QString key = tags_->key();
-    const QJsonObject again{{u"resourceArn"_s, arn()},
-                            {u"tags"_s, QJsonObject{{key, clusterInfo_["tags"_L1].toObject().value(key)}}}};
-    change(u"kafka:UntagResource"_s, {{u"resourceArn"_s, arn()}, {u"tagKeys"_s, QJsonArray{key}}},
-           [this, key, again](const QJsonObject&) {
-               banner().showMessage(Banner::Kind::info, tr("Removed tag %1.").arg(key), tr("Undo"),
-                                    [this, again] { change(u"kafka:TagResource"_s, again); });
-           });
+    const std::string key = tags_->key().toStdString();
+    const aws::kafka::TagResource again{arn(), {{key, clusterInfo_.tags.edit()[key]}}};
+    change(aws::kafka::UntagResource{arn(), {key}}, [this, key, again](const auto&) {
+        banner().showMessage(Banner::Kind::info, tr("Removed tag %1.").arg(qt(key)), tr("Undo"),
+                             [this, again] { change(again); });
+    });
 }
 
 void MskPage::exportText() {
@@ -307,17 +301,16 @@ void MskPage::exportText() {
     if (!cluster().isRunning())
         return show({}, tr("Start the cluster first. The export includes its topics, users and ACLs."),
                     style::Tone::muted);
-    const auto onExported = [show](const QJsonObject& response) {
-        const QString validationError = textAt(response, u"objection"_s);
-        show(textAt(response, u"text"_s),
+    const auto onExported = [show](const auto& response) {
+        const QString validationError = qt(*response.objection);
+        show(qt(*response.text),
              validationError.isEmpty() ? tr("Creates this cluster on AWS with its topics, users and ACLs. "
                                             "Passwords are not included.")
                                        : tr("AWS would reject this cluster: %1").arg(validationError),
              validationError.isEmpty() ? style::Tone::muted : style::Tone::warning);
     };
-    cluster().account().call(u"riparium:ExportCluster"_s,
-                             {{u"clusterArn"_s, arn()}, {u"tool"_s, qt(exportFormat_->text())}}, this,
-                             onExported, [show](const QString& why) { show({}, why, style::Tone::bad); });
+    cluster().account().call(aws::riparium::ExportCluster{arn(), exportFormat_->text()}, this, onExported,
+                             [show](const QString& why) { show({}, why, style::Tone::bad); });
 }
 
 } // namespace ui

@@ -2,6 +2,7 @@
 // operations, configurations and tags, and export. UI thread.
 #pragma once
 
+#include "aws/types/kafka.h"
 #include "ui/features/msk/account_page.h"
 
 class QLabel;
@@ -26,18 +27,17 @@ private:
     QWidget* buildOperations();
     QWidget* buildTags();
     QWidget* buildExport();
-    void showAccount(const QJsonObject& account);
     void showEndpoint();
     void toggleEndpoint();
-    void showFacts();
+    void showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers);
     void showCommand();
-    void showOperations(const QJsonObject& response);
+    void showOperations(const aws::kafka::ListClusterOperations::Response& response);
     void addTag();
     void removeTag();
     void exportText();
 
     QString endpoint_;
-    QJsonObject clusterInfo_, bootstrap_;
+    aws::kafka::Cluster clusterInfo_;
     std::map<QString, QString> commands_; ///< AWS CLI commands by summary row key.
     QTabWidget* tabs_;
     CopyField *environment_, *command_, *exported_;

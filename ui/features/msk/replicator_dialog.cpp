@@ -19,64 +19,68 @@ struct ReplicatorDialog {
     Q_DECLARE_TR_FUNCTIONS(ui::ReplicatorDialog)
 };
 
-/// Edits the members of topicReplication or consumerGroupReplication, by their keys.
+/// Edits the members of topicReplication or consumerGroupReplication. It uses their keys, because
+/// CreateReplicator and UpdateReplicationInfo have different types for them.
 class ReplicationFields {
 public:
-    explicit ReplicationFields(QJsonObject initial) : values_(std::move(initial)) {}
+    explicit ReplicationFields(base::JsonObject initial) : values_(std::move(initial)) {}
 
-    void addPatterns(FormDialog& dialog, const QString& key, const QString& title, const QString& example) {
+    void addPatterns(FormDialog& dialog, const char* key, const QString& title, const QString& example) {
         QLineEdit* line = dialog.addLine(title, patternsText(key), example);
-        line->setObjectName(key);
+        line->setObjectName(qt(key));
         patterns_.emplace_back(key, line);
     }
-    void addSwitch(FormDialog& dialog, const QString& key, const QString& title) {
+    void addSwitch(FormDialog& dialog, const char* key, const QString& title) {
         auto* box = new QCheckBox(title, &dialog);
-        box->setObjectName(key);
-        box->setChecked(values_.value(key).toBool(true));
+        box->setObjectName(qt(key));
+        box->setChecked(base::flag_at(values_, key, true));
         dialog.form().addRow(QString(), box);
         switches_.emplace_back(key, box);
     }
-    QJsonObject json() const {
+    template <class Structure>
+    Structure value() const {
         // A comma inside braces belongs to a repetition such as a{1,3}.
         static const QRegularExpression separator(u"\\s*,(?![^{]*\\})\\s*"_s);
-        QJsonObject out;
-        for (const auto& [key, line] : patterns_)
-            out[key] =
-                line->text() == patternsText(key)
-                    ? values_.value(key).toArray()
-                    : QJsonArray::fromStringList(line->text().trimmed().split(separator, Qt::SkipEmptyParts));
+        base::JsonObject out;
+        for (const auto& [key, line] : patterns_) {
+            base::JsonArray& patterns = out[key].emplace_array();
+            if (line->text() == patternsText(key))
+                patterns = base::array_at(values_, key);
+            else
+                for (const QString& pattern : line->text().trimmed().split(separator, Qt::SkipEmptyParts))
+                    patterns.emplace_back(pattern.toStdString());
+        }
         for (const auto& [key, box] : switches_) out[key] = box->isChecked();
-        return out;
+        return aws::read_response<Structure>(out).value();
     }
 
 private:
-    QString patternsText(const QString& key) const {
-        return values_.value(key).toVariant().toStringList().join(u", "_s);
-    }
+    QString patternsText(const char* key) const { return qtList(base::texts_at(values_, key)).join(u", "_s); }
 
-    QJsonObject values_;
-    std::vector<std::pair<QString, QLineEdit*>> patterns_;
-    std::vector<std::pair<QString, QCheckBox*>> switches_;
+    base::JsonObject values_;
+    std::vector<std::pair<const char*, QLineEdit*>> patterns_;
+    std::vector<std::pair<const char*, QCheckBox*>> switches_;
 };
 
-ReplicationFields addTopicReplicationFields(FormDialog& dialog, const QJsonObject& initial) {
-    ReplicationFields fields(initial);
-    fields.addPatterns(dialog, u"topicsToReplicate"_s, ReplicatorDialog::tr("Topics"),
+ReplicationFields addTopicReplicationFields(FormDialog& dialog, const aws::kafka::TopicReplication& initial) {
+    ReplicationFields fields(base::to_json(initial));
+    fields.addPatterns(dialog, "topicsToReplicate", ReplicatorDialog::tr("Topics"),
                        u"orders, payments\\..*"_s);
-    fields.addPatterns(dialog, u"topicsToExclude"_s, ReplicatorDialog::tr("Excluded topics"), {});
-    fields.addSwitch(dialog, u"detectAndCopyNewTopics"_s, ReplicatorDialog::tr("Detect and copy new topics"));
-    fields.addSwitch(dialog, u"copyTopicConfigurations"_s, ReplicatorDialog::tr("Copy topic configurations"));
-    fields.addSwitch(dialog, u"copyAccessControlListsForTopics"_s, ReplicatorDialog::tr("Copy topic ACLs"));
+    fields.addPatterns(dialog, "topicsToExclude", ReplicatorDialog::tr("Excluded topics"), {});
+    fields.addSwitch(dialog, "detectAndCopyNewTopics", ReplicatorDialog::tr("Detect and copy new topics"));
+    fields.addSwitch(dialog, "copyTopicConfigurations", ReplicatorDialog::tr("Copy topic configurations"));
+    fields.addSwitch(dialog, "copyAccessControlListsForTopics", ReplicatorDialog::tr("Copy topic ACLs"));
     return fields;
 }
 
-ReplicationFields addGroupReplicationFields(FormDialog& dialog, const QJsonObject& initial) {
-    ReplicationFields fields(initial);
-    fields.addPatterns(dialog, u"consumerGroupsToReplicate"_s, ReplicatorDialog::tr("Consumer groups"), {});
-    fields.addPatterns(dialog, u"consumerGroupsToExclude"_s, ReplicatorDialog::tr("Excluded groups"), {});
-    fields.addSwitch(dialog, u"detectAndCopyNewConsumerGroups"_s,
+ReplicationFields addGroupReplicationFields(FormDialog& dialog,
+                                            const aws::kafka::ConsumerGroupReplication& initial) {
+    ReplicationFields fields(base::to_json(initial));
+    fields.addPatterns(dialog, "consumerGroupsToReplicate", ReplicatorDialog::tr("Consumer groups"), {});
+    fields.addPatterns(dialog, "consumerGroupsToExclude", ReplicatorDialog::tr("Excluded groups"), {});
+    fields.addSwitch(dialog, "detectAndCopyNewConsumerGroups",
                      ReplicatorDialog::tr("Detect and copy new groups"));
-    fields.addSwitch(dialog, u"synchroniseConsumerGroupOffsets"_s,
+    fields.addSwitch(dialog, "synchroniseConsumerGroupOffsets",
                      ReplicatorDialog::tr("Synchronize group offsets"));
     return fields;
 }
@@ -95,24 +99,27 @@ QString replicatorPatternsHint() {
 
 } // namespace
 
-QJsonObject replicationInfoOf(const QJsonObject& replicator) {
-    return replicator["replicationInfoList"_L1][0].toObject();
+aws::kafka::ReplicationInfoDescription replicationInfoOf(const ReplicatorDescription& replicator) {
+    if (replicator.replication_info_list->empty()) return {};
+    return replicator.replication_info_list->front();
 }
 
-QString replicatorClusterArn(const QJsonObject& replicator, const QString& side) {
-    const QString alias = textAt(replicationInfoOf(replicator), side + u"KafkaClusterAlias"_s);
-    for (const QJsonValue cluster : replicator["kafkaClusters"_L1].toArray())
-        if (cluster["kafkaClusterAlias"_L1] == alias)
-            return textAt(cluster.toObject(), u"amazonMskCluster.mskClusterArn"_s);
+QString replicatorClusterArn(const ReplicatorDescription& replicator, const QString& side) {
+    const auto info = replicationInfoOf(replicator);
+    const auto& alias =
+        side == "source"_L1 ? info.source_kafka_cluster_alias : info.target_kafka_cluster_alias;
+    for (const auto& cluster : *replicator.kafka_clusters)
+        if (cluster.kafka_cluster_alias == alias) return qt(*cluster.amazon_msk_cluster->msk_cluster_arn);
     return {};
 }
 
-void openCreateReplicatorDialog(AccountPage& page, const QJsonArray& clusters, AccountLink::Done done) {
+void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka::Cluster>& clusters,
+                                AccountPage::Done<aws::kafka::CreateReplicator> done) {
     auto* dialog = new FormDialog(page.cluster(), ReplicatorDialog::tr("Create a replicator"),
                                   replicatorPatternsHint(), page.window());
     Choice::Items items;
-    for (const QJsonValue cluster : clusters)
-        items.emplaceBack(cluster["clusterName"_L1].toString(), cluster["clusterArn"_L1].toString());
+    for (const auto& cluster : clusters)
+        items.emplaceBack(qt(*cluster.cluster_name), qt(*cluster.cluster_arn));
     QLineEdit* name = dialog->addLine(ReplicatorDialog::tr("Name"), {}, u"orders-to-standby"_s);
     Choice* source = addReplicatorChoice(*dialog, u"source"_s, ReplicatorDialog::tr("Source"), items);
     Choice* target = addReplicatorChoice(*dialog, u"target"_s, ReplicatorDialog::tr("Target"), items);
@@ -120,13 +127,13 @@ void openCreateReplicatorDialog(AccountPage& page, const QJsonArray& clusters, A
         if (other->currentIndex() == chosen->currentIndex())
             other->setCurrentIndex(chosen->currentIndex() == 0 ? 1 : 0);
     };
-    source->choose(page.arn());
+    source->choose(qt(page.arn()));
     keepApart(source, target);
     QObject::connect(source, &Choice::changed, dialog, [=] { keepApart(source, target); });
     QObject::connect(target, &Choice::changed, dialog, [=] { keepApart(target, source); });
     QLineEdit* role =
         dialog->addLine(ReplicatorDialog::tr("Execution role"),
-                        u"arn:aws:iam::%1:role/msk-replicator"_s.arg(page.arn().section(u':', 4, 4)), {});
+                        u"arn:aws:iam::%1:role/msk-replicator"_s.arg(qt(page.arn()).section(u':', 4, 4)), {});
     role->setToolTip(
         ReplicatorDialog::tr("The replicator has the permissions of this IAM role. If the role does "
                              "not exist and the account is not strict, it has the root's."));
@@ -137,50 +144,44 @@ void openCreateReplicatorDialog(AccountPage& page, const QJsonArray& clusters, A
         *dialog, u"topicNames"_s, ReplicatorDialog::tr("Target topic names"),
         {{ReplicatorDialog::tr("Prefixed with the source's alias"), u"PREFIXED_WITH_SOURCE_CLUSTER_ALIAS"_s},
          {ReplicatorDialog::tr("Identical"), u"IDENTICAL"_s}});
-    const QJsonArray everything{u".*"_s};
-    const ReplicationFields topics =
-        addTopicReplicationFields(*dialog, {{u"topicsToReplicate"_s, everything}});
+    const std::vector<std::string> everything{".*"};
+    const ReplicationFields topics = addTopicReplicationFields(*dialog, {.topics_to_replicate = everything});
     const ReplicationFields groups =
-        addGroupReplicationFields(*dialog, {{u"consumerGroupsToReplicate"_s, everything}});
+        addGroupReplicationFields(*dialog, {.consumer_groups_to_replicate = everything});
     const auto request = [=] {
-        QJsonObject topicReplication = topics.json();
-        topicReplication["startingPosition"_L1] = QJsonObject{{u"type"_s, qt(position->text())}};
-        topicReplication["topicNameConfiguration"_L1] = QJsonObject{{u"type"_s, qt(naming->text())}};
-        QJsonArray ends;
+        auto topicReplication = topics.value<aws::kafka::TopicReplication>();
+        topicReplication.starting_position.edit().type = position->text();
+        topicReplication.topic_name_configuration.edit().type = naming->text();
+        aws::kafka::CreateReplicator in{.replicator_name = name->text().trimmed().toStdString(),
+                                        .service_execution_role_arn = role->text().trimmed().toStdString()};
         for (const Choice* end : {source, target})
-            ends << QJsonObject{{u"amazonMskCluster"_s, QJsonObject{{u"mskClusterArn"_s, qt(end->text())}}}};
-        const QJsonObject info{{u"sourceKafkaClusterArn"_s, qt(source->text())},
-                               {u"targetKafkaClusterArn"_s, qt(target->text())},
-                               {u"targetCompressionType"_s, u"NONE"_s},
-                               {u"topicReplication"_s, topicReplication},
-                               {u"consumerGroupReplication"_s, groups.json()}};
-        return std::pair(u"kafka:CreateReplicator"_s,
-                         QJsonObject{{u"replicatorName"_s, name->text().trimmed()},
-                                     {u"serviceExecutionRoleArn"_s, role->text().trimmed()},
-                                     {u"kafkaClusters"_s, ends},
-                                     {u"replicationInfoList"_s, QJsonArray{info}}});
+            in.kafka_clusters.push_back({aws::kafka::AmazonMskCluster{end->text()}});
+        in.replication_info_list.push_back(
+            {.consumer_group_replication = groups.value<aws::kafka::ConsumerGroupReplication>(),
+             .source_kafka_cluster_arn = source->text(),
+             .target_compression_type = "NONE",
+             .target_kafka_cluster_arn = target->text(),
+             .topic_replication = topicReplication});
+        return in;
     };
     page.change(dialog, ReplicatorDialog::tr("Create"), request, std::move(done));
 }
 
-void openEditReplicatorDialog(AccountPage& page, const QJsonObject& replicator) {
-    auto* dialog = new FormDialog(
-        page.cluster(), ReplicatorDialog::tr("Edit %1").arg(textAt(replicator, u"replicatorName"_s)),
-        replicatorPatternsHint(), page.window());
-    const QJsonObject info = replicationInfoOf(replicator);
-    const ReplicationFields topics =
-        addTopicReplicationFields(*dialog, info["topicReplication"_L1].toObject());
-    const ReplicationFields groups =
-        addGroupReplicationFields(*dialog, info["consumerGroupReplication"_L1].toObject());
+void openEditReplicatorDialog(AccountPage& page, const ReplicatorDescription& replicator) {
+    auto* dialog =
+        new FormDialog(page.cluster(), ReplicatorDialog::tr("Edit %1").arg(qt(*replicator.replicator_name)),
+                       replicatorPatternsHint(), page.window());
+    const auto info = replicationInfoOf(replicator);
+    const ReplicationFields topics = addTopicReplicationFields(*dialog, *info.topic_replication);
+    const ReplicationFields groups = addGroupReplicationFields(*dialog, *info.consumer_group_replication);
     page.change(dialog, ReplicatorDialog::tr("Save"), [=] {
-        return std::pair(
-            u"kafka:UpdateReplicationInfo"_s,
-            QJsonObject{{u"replicatorArn"_s, textAt(replicator, u"replicatorArn"_s)},
-                        {u"currentVersion"_s, textAt(replicator, u"currentVersion"_s)},
-                        {u"sourceKafkaClusterArn"_s, replicatorClusterArn(replicator, u"source"_s)},
-                        {u"targetKafkaClusterArn"_s, replicatorClusterArn(replicator, u"target"_s)},
-                        {u"topicReplication"_s, topics.json()},
-                        {u"consumerGroupReplication"_s, groups.json()}});
+        return aws::kafka::UpdateReplicationInfo{
+            .consumer_group_replication = groups.value<aws::kafka::ConsumerGroupReplicationUpdate>(),
+            .current_version = *replicator.current_version,
+            .replicator_arn = *replicator.replicator_arn,
+            .source_kafka_cluster_arn = replicatorClusterArn(replicator, u"source"_s).toStdString(),
+            .target_kafka_cluster_arn = replicatorClusterArn(replicator, u"target"_s).toStdString(),
+            .topic_replication = topics.value<aws::kafka::TopicReplicationUpdate>()};
     });
 }
 

@@ -1,18 +1,20 @@
 // The forms that create an MSK Replicator and change its topics and consumer groups. UI thread.
 #pragma once
 
+#include "aws/types/kafka.h"
 #include "ui/features/msk/account_page.h"
 
 namespace ui {
 
-/// `clusters` is the clusterInfoList of ListClustersV2. `done` receives CreateReplicator's response.
-void openCreateReplicatorDialog(AccountPage& page, const QJsonArray& clusters, AccountLink::Done done);
-/// `replicator` is the response of DescribeReplicator.
-void openEditReplicatorDialog(AccountPage& page, const QJsonObject& replicator);
+using ReplicatorDescription = aws::kafka::DescribeReplicator::Response;
+
+void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka::Cluster>& clusters,
+                                AccountPage::Done<aws::kafka::CreateReplicator> done);
+void openEditReplicatorDialog(AccountPage& page, const ReplicatorDescription& replicator);
 
 /// The only entry of a replicator's replicationInfoList.
-QJsonObject replicationInfoOf(const QJsonObject& replicator);
+aws::kafka::ReplicationInfoDescription replicationInfoOf(const ReplicatorDescription& replicator);
 /// The cluster ARN of a replicator's "source" or "target".
-QString replicatorClusterArn(const QJsonObject& replicator, const QString& side);
+QString replicatorClusterArn(const ReplicatorDescription& replicator, const QString& side);
 
 } // namespace ui

@@ -1,12 +1,13 @@
 #include "ui/features/msk/replicators_page.h"
 
+#include "aws/types/monitoring.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/theme.h"
-#include "ui/features/msk/replicator_dialog.h"
 
 #include <QDateTime>
 #include <QLabel>
+#include <boost/json/value_from.hpp>
 
 namespace ui {
 
@@ -15,46 +16,61 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The name in "arn:aws:kafka:REGION:ACCOUNT:cluster/NAME/UUID".
-LineCell replicatorClusterCell(const QJsonObject& replicator, const QString& side) {
+LineCell replicatorClusterCell(const ReplicatorDescription& replicator, const QString& side) {
     const QString arn = replicatorClusterArn(replicator, side);
     return {arn.section(u'/', 1, 1), {}, arn};
 }
 
-QJsonObject messageLagQuery(const QString& replicatorName) {
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QJsonObject dimension{{u"Name"_s, u"ReplicatorName"_s}, {u"Value"_s, replicatorName}};
-    return {{u"Namespace"_s, u"AWS/Kafka"_s},
-            {u"MetricName"_s, u"MessageLag"_s},
-            {u"Dimensions"_s, QJsonArray{dimension}},
-            {u"StartTime"_s, now.addSecs(-10).toString(Qt::ISODate)},
-            {u"EndTime"_s, now.addSecs(1).toString(Qt::ISODate)},
-            {u"Period"_s, 1},
-            {u"Statistics"_s, QJsonArray{u"Maximum"_s}}};
+/// Calls a List operation for all its pages, and passes the items of their member `list` to `done`.
+template <class Request, class Items>
+void listAllPages(AccountPage& page, Request request, aws::Member<Items> Request::Response::* list, auto done,
+                  Items items = {}) {
+    page.callAws(request, [=, &page](const typename Request::Response& response) mutable {
+        std::ranges::copy(*(response.*list), std::back_inserter(items));
+        if (response.next_token->empty()) return done(items);
+        request.next_token = response.next_token;
+        listAllPages(page, request, list, done, items);
+    });
 }
 
-std::vector<Line> replicatorDetailLines(const QJsonObject& replicator) {
+aws::monitoring::GetMetricStatistics messageLagQuery(const QString& replicatorName) {
+    const qint64 now = QDateTime::currentSecsSinceEpoch() * 1000;
+    return {.namespace_ = "AWS/Kafka",
+            .metric_name = "MessageLag",
+            .dimensions =
+                std::vector{aws::monitoring::Dimension{"ReplicatorName", replicatorName.toStdString()}},
+            .start_time = now - 10'000,
+            .end_time = now + 1000,
+            .period = 1,
+            .statistics = {"Maximum"}};
+}
+
+std::vector<Line> replicatorDetailLines(const ReplicatorDescription& replicator) {
     std::vector<Line> lines;
-    const auto add = [&lines](const QString& title, const QJsonValue& value) {
-        lines.push_back({title, {{title, qint64(lines.size())}, {valueText(value), {}, valueText(value)}}});
+    const auto add = [&lines](const QString& title, const auto& member) {
+        const QString text = valueText(member.is_set() ? boost::json::value_from(*member) : base::Json());
+        lines.push_back({title, {{title, qint64(lines.size())}, {text, {}, text}}});
     };
-    const QJsonObject info = replicationInfoOf(replicator);
-    const QJsonValue topics = info["topicReplication"_L1], groups = info["consumerGroupReplication"_L1];
-    add(ReplicatorsPage::tr("Topics"), topics["topicsToReplicate"_L1]);
-    add(ReplicatorsPage::tr("Excluded topics"), topics["topicsToExclude"_L1]);
-    add(ReplicatorsPage::tr("Consumer groups"), groups["consumerGroupsToReplicate"_L1]);
-    add(ReplicatorsPage::tr("Excluded groups"), groups["consumerGroupsToExclude"_L1]);
-    add(ReplicatorsPage::tr("Target topic names"),
-        topics["topicNameConfiguration"_L1]["type"_L1] == "IDENTICAL"_L1
+    const auto info = replicationInfoOf(replicator);
+    const auto& topics = *info.topic_replication;
+    const auto& groups = *info.consumer_group_replication;
+    add(ReplicatorsPage::tr("Topics"), topics.topics_to_replicate);
+    add(ReplicatorsPage::tr("Excluded topics"), topics.topics_to_exclude);
+    add(ReplicatorsPage::tr("Consumer groups"), groups.consumer_groups_to_replicate);
+    add(ReplicatorsPage::tr("Excluded groups"), groups.consumer_groups_to_exclude);
+    const QString naming =
+        *topics.topic_name_configuration->type == "IDENTICAL"
             ? ReplicatorsPage::tr("Identical")
-            : ReplicatorsPage::tr("Prefixed with “%1.”").arg(textAt(info, u"sourceKafkaClusterAlias"_s)));
-    add(ReplicatorsPage::tr("Starting position"), topics["startingPosition"_L1]["type"_L1]);
-    add(ReplicatorsPage::tr("Detect and copy new topics"), topics["detectAndCopyNewTopics"_L1]);
-    add(ReplicatorsPage::tr("Copy topic configurations"), topics["copyTopicConfigurations"_L1]);
-    add(ReplicatorsPage::tr("Copy topic ACLs"), topics["copyAccessControlListsForTopics"_L1]);
-    add(ReplicatorsPage::tr("Detect and copy new groups"), groups["detectAndCopyNewConsumerGroups"_L1]);
-    add(ReplicatorsPage::tr("Synchronize group offsets"), groups["synchroniseConsumerGroupOffsets"_L1]);
-    add(ReplicatorsPage::tr("Execution role"), replicator["serviceExecutionRoleArn"_L1]);
-    add(u"ARN"_s, replicator["replicatorArn"_L1]);
+            : ReplicatorsPage::tr("Prefixed with “%1.”").arg(qt(*info.source_kafka_cluster_alias));
+    add(ReplicatorsPage::tr("Target topic names"), aws::Member(naming.toStdString()));
+    add(ReplicatorsPage::tr("Starting position"), topics.starting_position->type);
+    add(ReplicatorsPage::tr("Detect and copy new topics"), topics.detect_and_copy_new_topics);
+    add(ReplicatorsPage::tr("Copy topic configurations"), topics.copy_topic_configurations);
+    add(ReplicatorsPage::tr("Copy topic ACLs"), topics.copy_access_control_lists_for_topics);
+    add(ReplicatorsPage::tr("Detect and copy new groups"), groups.detect_and_copy_new_consumer_groups);
+    add(ReplicatorsPage::tr("Synchronize group offsets"), groups.synchronise_consumer_group_offsets);
+    add(ReplicatorsPage::tr("Execution role"), replicator.service_execution_role_arn);
+    add(u"ARN"_s, replicator.replicator_arn);
     return lines;
 }
 
@@ -62,12 +78,11 @@ std::vector<Line> replicatorDetailLines(const QJsonObject& replicator) {
 
 void readReplicatorLag(AccountLink& account, const QString& name, QObject* context,
                        std::function<void(std::optional<qint64>)> done) {
-    account.call(u"monitoring:GetMetricStatistics"_s, messageLagQuery(name), context,
-                 [done](const QJsonObject& response) {
-                     const QJsonArray points = response["Datapoints"_L1].toArray(); // Oldest first.
-                     if (points.isEmpty()) return done(std::nullopt);
-                     done(qRound64(points.last()["Maximum"_L1].toDouble()));
-                 });
+    account.call(messageLagQuery(name), context, [done](const auto& response) {
+        const auto& points = *response.datapoints; // Oldest first.
+        if (points.empty()) return done(std::nullopt);
+        done(qRound64(*points.back().maximum));
+    });
 }
 
 ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
@@ -76,9 +91,8 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
         if (const Replicator* it = selected()) openEditReplicatorDialog(*this, it->description);
     });
     create_ = makeButton(tr("Create replicator…"), "createReplicator", this, [this] {
-        openCreateReplicatorDialog(*this, clusters_, [this](const QJsonObject& response) {
-            createdArn_ = textAt(response, u"replicatorArn"_s);
-        });
+        openCreateReplicatorDialog(
+            *this, clusters_, [this](const auto& response) { createdArn_ = qt(*response.replicator_arn); });
     });
     style::setKind(create_, "primary"_L1);
     QVBoxLayout* column = beginPage(this, u"MSK Replicator"_s, {}, {delete_, edit_, create_});
@@ -111,41 +125,30 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     showSelected();
 }
 
-void ReplicatorsPage::listAll(const QString& operation, const QString& key,
-                              std::function<void(const QJsonArray&)> done, const QString& token,
-                              QJsonArray items) {
-    QJsonObject in;
-    if (!token.isEmpty()) in["nextToken"_L1] = token;
-    callAws(operation, in, [=, this](const QJsonObject& response) {
-        QJsonArray all = items;
-        for (const QJsonValue item : response[key].toArray()) all << item;
-        const QString next = textAt(response, u"nextToken"_s);
-        if (next.isEmpty()) return done(all);
-        listAll(operation, key, done, next, all);
-    });
-}
-
 void ReplicatorsPage::refresh() {
-    listAll(u"kafka:ListClustersV2"_s, u"clusterInfoList"_s, [this](const QJsonArray& clusters) {
-        clusters_ = clusters;
-        showSelected();
-    });
-    listAll(u"kafka:ListReplicators"_s, u"replicators"_s, [this](const QJsonArray& listed) {
-        auto before = std::exchange(replicators_, {});
-        for (const QJsonValue it : listed) {
-            const QString replicatorArn = it["replicatorArn"_L1].toString();
-            replicators_[replicatorArn] = before[replicatorArn];
-            describe(replicatorArn, it["replicatorName"_L1].toString());
-        }
-        showList();
-    });
+    using aws::kafka::ListClustersV2, aws::kafka::ListReplicators;
+    listAllPages(*this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list,
+                 [this](const auto& clusters) {
+                     clusters_ = clusters;
+                     showSelected();
+                 });
+    listAllPages(*this, ListReplicators(), &ListReplicators::Response::replicators,
+                 [this](const auto& listed) {
+                     auto before = std::exchange(replicators_, {});
+                     for (const auto& it : listed) {
+                         const QString replicatorArn = qt(*it.replicator_arn);
+                         replicators_[replicatorArn] = before[replicatorArn];
+                         describe(replicatorArn, qt(*it.replicator_name));
+                     }
+                     showList();
+                 });
 }
 
 // Errors are ignored, because a replicator can be deleted after it was listed.
 void ReplicatorsPage::describe(const QString& replicatorArn, const QString& name) {
     AccountLink& account = cluster().account();
-    account.call(u"kafka:DescribeReplicator"_s, {{u"replicatorArn"_s, replicatorArn}}, this,
-                 [this, replicatorArn](const QJsonObject& description) {
+    account.call(aws::kafka::DescribeReplicator{replicatorArn.toStdString()}, this,
+                 [this, replicatorArn](const auto& description) {
                      if (!replicators_.contains(replicatorArn)) return;
                      replicators_[replicatorArn].description = description;
                      showList();
@@ -160,18 +163,18 @@ void ReplicatorsPage::describe(const QString& replicatorArn, const QString& name
 void ReplicatorsPage::showList() {
     std::vector<Line> lines;
     for (const auto& [key, replicator] : replicators_) {
-        const QJsonObject& it = replicator.description;
-        if (it.isEmpty()) continue;
-        const QString reason = textAt(it, u"stateInfo.message"_s), state = textAt(it, u"replicatorState"_s);
+        const ReplicatorDescription& it = replicator.description;
+        if (!it.replicator_arn.is_set()) continue;
+        const QString reason = qt(*it.state_info->message), state = qt(*it.replicator_state);
         const bool isStalled = !reason.isEmpty() && state != "FAILED"_L1;
         lines.push_back(
             {key,
-             {{textAt(it, u"replicatorName"_s), {}, key},
+             {{qt(*it.replicator_name), {}, key},
               {isStalled ? tr("%1, with a problem").arg(state) : state, {}, reason, !reason.isEmpty()},
               replicatorClusterCell(it, u"source"_s),
               replicatorClusterCell(it, u"target"_s),
               countCell(replicator.lag, tr("MessageLag: the offsets that have not been copied yet")),
-              timeCell(it["creationTime"_L1])}});
+              timeCell(it.creation_time->ms)}});
     }
     const bool createdIsListed = std::ranges::count(lines, createdArn_, &Line::key) > 0;
     const QString first = lines.empty() ? QString() : lines.front().key;
@@ -188,18 +191,17 @@ const ReplicatorsPage::Replicator* ReplicatorsPage::selected() const {
 
 void ReplicatorsPage::showSelected() {
     const Replicator* it = selected();
-    const QJsonObject description = it ? it->description : QJsonObject();
+    const auto description = it ? it->description : ReplicatorDescription();
     const QString none = it ? QString() : tr("Select a replicator first.");
     enableUnless(edit_, none);
     enableUnless(delete_, none);
     enableUnless(create_, clusters_.size() < 2
                               ? tr("A replicator needs two clusters. Create or open a second local cluster.")
                               : QString());
-    const QString reason = textAt(description, u"stateInfo.message"_s);
-    stateReason_->setText(u"%1 (%2)"_s.arg(reason, textAt(description, u"stateInfo.code"_s)));
-    style::setTone(stateReason_, textAt(description, u"replicatorState"_s) == "FAILED"_L1
-                                     ? style::Tone::bad
-                                     : style::Tone::warning);
+    const QString reason = qt(*description.state_info->message);
+    stateReason_->setText(u"%1 (%2)"_s.arg(reason, qt(*description.state_info->code)));
+    style::setTone(stateReason_, qt(*description.replicator_state) == "FAILED"_L1 ? style::Tone::bad
+                                                                                  : style::Tone::warning);
     stateReason_->setVisible(!reason.isEmpty());
     details_->setVisible(it != nullptr);
     if (it) details_->set(replicatorDetailLines(description));
@@ -209,12 +211,11 @@ void ReplicatorsPage::confirmDelete() {
     const Replicator* it = selected();
     if (!it) return;
     change(
-        new FormDialog(cluster(), tr("Delete %1").arg(textAt(it->description, u"replicatorName"_s)),
+        new FormDialog(cluster(), tr("Delete %1").arg(qt(*it->description.replicator_name)),
                        tr("Replication stops. The topics and records that were copied stay on the target."),
                        window()),
-        tr("Delete"), [key = list_->key()] {
-            return std::pair(u"kafka:DeleteReplicator"_s, QJsonObject{{u"replicatorArn"_s, key}});
-        });
+        tr("Delete"),
+        [key = list_->key()] { return aws::kafka::DeleteReplicator{.replicator_arn = key.toStdString()}; });
 }
 
 } // namespace ui

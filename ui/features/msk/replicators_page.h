@@ -2,7 +2,7 @@
 // selected one. UI thread.
 #pragma once
 
-#include "ui/features/msk/account_page.h"
+#include "ui/features/msk/replicator_dialog.h"
 
 class QLabel;
 
@@ -19,14 +19,11 @@ public:
 
 private:
     struct Replicator {
-        QJsonObject description;   ///< From DescribeReplicator; empty until loaded.
-        std::optional<qint64> lag; ///< The latest value of the MessageLag metric.
+        ReplicatorDescription description; ///< Empty until loaded.
+        std::optional<qint64> lag;         ///< The latest value of the MessageLag metric.
     };
 
     void refresh() override;
-    /// Calls a List operation for all its pages, and passes the items under `key` to `done`.
-    void listAll(const QString& operation, const QString& key, std::function<void(const QJsonArray&)> done,
-                 const QString& token = {}, QJsonArray items = {});
     void describe(const QString& replicatorArn, const QString& name);
     void showList();
     void showSelected();
@@ -34,8 +31,8 @@ private:
     void confirmDelete();
 
     std::map<QString, Replicator> replicators_; ///< By ARN.
-    QJsonArray clusters_;                       ///< From ListClustersV2.
-    QString createdArn_;                        ///< Selected as soon as it is listed.
+    std::vector<aws::kafka::Cluster> clusters_;
+    QString createdArn_; ///< Selected as soon as it is listed.
     TableCard *list_, *details_;
     QLabel* stateReason_;
     QPushButton *create_, *edit_, *delete_;
