@@ -7,11 +7,12 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account.h"
+#include "aws/types/kafka.h"
+#include "aws/types/riparium.h"
 #include "base/enum_names.h"
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "base/text.h"
-#include "kafka/iam/sigv4.h"
 
 #include <charconv>
 #include <csignal>
@@ -78,32 +79,28 @@ int aws_restart(const Invocation& call) {
     if (!arn) return report_failure(arn.error().detail);
     const std::vector<std::string> arn_parts = base::split(*arn, ':');
     const std::string region = arn_parts.size() > 3 ? arn_parts[3] : "us-east-1";
-    if (const auto begun = account->call("riparium", "RestartCluster", {{"clusterArn", *arn}}, region);
-        !begun)
+    if (const auto begun = account->call(aws::riparium::RestartCluster{*arn}, region); !begun)
         return report_failure(begun.error().detail);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds(100))) {
-        const auto info =
-            account->call_rest("kafka", "GET", "/api/v2/clusters/" + iam::percent_encoded(*arn), {}, region);
+        const auto info = account->call(aws::kafka::DescribeClusterV2{*arn}, region);
         if (!info) return report_failure(info.error().detail);
-        const std::string state = base::text_at(*info, "clusterInfo.state");
+        const std::string& state = *info->cluster_info->state;
         if (state == "ACTIVE") return print(fmt::format("Restarted {}. It is ACTIVE.\n", name));
         if (state == "FAILED" || std::chrono::steady_clock::now() > deadline)
             return report_failure(fmt::format("{} did not become ACTIVE, and is {}. {}", name, state,
-                                              base::text_at(*info, "clusterInfo.stateInfo.message")));
+                                              *info->cluster_info->state_info->message));
     }
 }
 
 int aws_warnings(const Invocation& call) {
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
-    const auto described = account->call("riparium", "GetAccount", {});
+    const auto described = account->call(aws::riparium::GetAccount());
     if (!described) return report_failure(described.error().detail);
     std::string text;
-    for (const base::Json& item : base::array_at(*described, "notes"))
-        if (const base::JsonObject* note = item.if_object())
-            text += fmt::format("{}  {}: {}\n", time_text(base::number_at(*note, "time")),
-                                base::text_at(*note, "operation"), base::text_at(*note, "text"));
+    for (const aws::riparium::Note& note : *described->notes)
+        text += fmt::format("{}  {}: {}\n", time_text(*note.time), *note.operation_, *note.text);
     return print(text);
 }
 

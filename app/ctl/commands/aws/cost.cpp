@@ -6,6 +6,8 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/msk/cost_report.h"
 #include "aws/msk/description.h"
+#include "aws/types/request.h"
+#include "aws/types/riparium.h"
 #include "base/clock.h"
 #include "session/local/security/account_file.h"
 
@@ -43,51 +45,43 @@ base::Result<CostBasis> read_cost_basis(const api::ClusterRow& cluster) {
     return basis;
 }
 
-std::string cost_number(const base::JsonObject& object, std::string_view name) {
-    const auto number = base::real_at(object, name);
-    return number ? fmt::format("{:.2f}", *number) : "rate not set";
+std::string cost_number(const aws::Member<double>& number) {
+    return number.is_set() ? fmt::format("{:.2f}", *number) : "rate not set";
 }
 
-std::string tiered_saving_text(const base::JsonObject& tiered) {
-    const auto saving = base::real_at(tiered, "saving");
-    if (!saving) return {};
+std::string tiered_saving_text(const aws::riparium::TieredSaving& tiered) {
+    if (!tiered.saving.is_set()) return {};
     return fmt::format("\nTiered storage {} {:.2f} USD/month on Provisioned.\n"
                        "{} GB in the low-cost tier cost {} with retrieval, and replace {} GiB of broker "
                        "volumes that cost {}.\n",
-                       *saving < 0 ? "adds" : "saves", std::fabs(*saving), cost_number(tiered, "remoteGb"),
-                       cost_number(tiered, "remoteCost"), cost_number(tiered, "volumeGib"),
-                       cost_number(tiered, "volumeCost"));
+                       *tiered.saving < 0 ? "adds" : "saves", std::fabs(*tiered.saving),
+                       cost_number(tiered.remote_gb), cost_number(tiered.remote_cost),
+                       cost_number(tiered.volume_gib), cost_number(tiered.volume_cost));
 }
 
-std::string cost_text(const base::JsonObject& report, bool has_details) {
-    constexpr std::pair<const char*, const char*> options[] = {{"provisioned", "Provisioned"},
-                                                               {"express", "Express"},
-                                                               {"serverless", "Serverless"},
-                                                               {"kinesis", "Kinesis on-demand"},
-                                                               {"kinesisProvisioned", "Kinesis provisioned"}};
+std::string cost_text(const aws::riparium::CostReport& report, bool has_details) {
+    const std::pair<aws::riparium::CostEstimate, const char*> options[] = {
+        {*report.provisioned, "Provisioned"},
+        {*report.express, "Express"},
+        {*report.serverless, "Serverless"},
+        {*report.kinesis, "Kinesis on-demand"},
+        {*report.kinesis_provisioned, "Kinesis provisioned"}};
     Table totals{"OPTION", "BROKERS", "USD/MONTH"}, bill{"OPTION", "ITEM", "QUANTITY", "RATE", "USD/MONTH"};
-    for (const auto& [key, title] : options) {
-        const base::JsonObject& option = base::object_at(report, key);
-        const std::string type = base::text_at(option, "instanceType");
-        totals.row({title,
-                    type.empty() ? "-" : fmt::format("{} x {}", base::number_at(option, "brokers"), type),
-                    cost_number(option, "total")});
-        for (const base::Json& item : base::array_at(option, "lines")) {
-            const base::JsonObject& line = item.as_object();
-            const double rate = base::real_at(line, "rate").value_or(0);
-            bill.row({title, base::text_at(line, "item"), cost_number(line, "quantity"), fmt::to_string(rate),
-                      fmt::format("{:.2f}", rate * base::real_at(line, "quantity").value_or(0))});
-        }
+    for (const auto& [option, title] : options) {
+        const std::string& type = *option.instance_type;
+        totals.row({title, type.empty() ? "-" : fmt::format("{} x {}", *option.brokers, type),
+                    cost_number(option.total)});
+        for (const aws::riparium::CostLine& line : *option.lines)
+            bill.row({title, *line.item, cost_number(line.quantity), fmt::to_string(*line.rate),
+                      fmt::format("{:.2f}", *line.rate * *line.quantity)});
     }
     return fmt::format("{}{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"
                        "Unless you have edited them, rates are list prices for {} as of {}.\n"
                        "Those of Serverless, MSK Connect, Kinesis, tiered retrieval and kafka.t3.small are "
                        "from secondary sources, read {}.\n",
                        totals.text(), has_details ? '\n' + bill.text() : "",
-                       tiered_saving_text(base::object_at(report, "tieredStorage")),
-                       base::real_at(report, "bytesIn").value_or(0),
-                       base::real_at(report, "bytesOut").value_or(0), msk::price_list_region,
-                       msk::price_list_date, msk::secondary_prices_date);
+                       tiered_saving_text(*report.tiered_storage), *report.bytes_in, *report.bytes_out,
+                       msk::price_list_region, msk::price_list_date, msk::secondary_prices_date);
 }
 
 int show_cost(const Invocation& call) {
@@ -111,7 +105,9 @@ int show_cost(const Invocation& call) {
     }
     const base::JsonObject report =
         msk::cost_report(*usage, msk::rates_with(basis->edited_rates), responses, until_s);
-    return call.wants_json() ? print_json(report) : print(cost_text(report, call.has("--details")));
+    if (call.wants_json()) return print_json(report);
+    return print(
+        cost_text(aws::read_response<aws::riparium::CostReport>(report).value(), call.has("--details")));
 }
 
 } // namespace
