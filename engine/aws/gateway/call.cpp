@@ -85,8 +85,8 @@ JsonObject Call::tags_of(const std::string& arn) const {
         return tags_in(type == "role" ? store().iam.roles : store().iam.users, name);
     }
     JsonObject tags;
-    if (const Secret* secret = find_in(store().secrets_manager.secrets, arn); secret && secret->tags)
-        for (const SecretTag& tag : *secret->tags) tags[tag.key.value_or("")] = tag.value.value_or("");
+    if (const Secret* secret = find_in(store().secrets_manager.secrets, arn))
+        for (const auto& tag : *secret->tags) tags[*tag.key] = *tag.value;
     return tags;
 }
 

@@ -12,58 +12,55 @@ constexpr std::int32_t extra_alarm_periods = 2;
 constexpr std::string_view missing_data_names[] = {"missing", "ignore", "breaching", "notBreaching"};
 
 /// An alarm on one metric is treated as a list of one query.
-base::JsonArray alarm_queries(const base::JsonObject& alarm) {
-    const base::JsonArray& listed = base::array_at(alarm, "Metrics");
-    if (listed.empty() == base::text_at(alarm, "MetricName").empty())
+std::vector<aws::monitoring::MetricDataQuery> alarm_queries(const aws::monitoring::PutMetricAlarm& alarm) {
+    if (alarm.metrics->empty() == alarm.metric_name->empty())
         throw MathError{"Exactly one of the parameters MetricName and Metrics must be specified."};
-    if (!listed.empty()) return listed;
-    if (!alarm.contains("Namespace") || !alarm.contains("Period") ||
-        alarm.contains("Statistic") == alarm.contains("ExtendedStatistic"))
+    if (!alarm.metrics->empty()) return *alarm.metrics;
+    if (!alarm.namespace_.is_set() || !alarm.period.is_set() ||
+        alarm.statistic.is_set() == alarm.extended_statistic.is_set())
         throw MathError{"An alarm on one metric needs a Namespace, a Period and either a Statistic or an "
                         "ExtendedStatistic."};
-    base::JsonObject query{{"Id", "m"}};
-    base::make_at(query, "MetricStat.Metric") = base::only(alarm, {"Namespace", "MetricName", "Dimensions"});
-    base::make_at(query, "MetricStat.Period") = alarm.at("Period");
-    base::make_at(query, "MetricStat.Stat") =
-        base::text_at(alarm, "Statistic", base::text_at(alarm, "ExtendedStatistic"));
-    return base::JsonArray(1, query);
+    const aws::monitoring::MetricStat stat{
+        .metric = aws::monitoring::Metric{alarm.namespace_, alarm.metric_name, alarm.dimensions},
+        .period = alarm.period,
+        .stat = alarm.statistic.value_or(*alarm.extended_statistic)};
+    return {{.id = "m", .metric_stat = stat}};
 }
 
 } // namespace
 
-AlarmRule AlarmRule::parse(const base::JsonObject& alarm) {
+AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
     constexpr std::string_view comparisons[] = {"GreaterThanThreshold", "GreaterThanOrEqualToThreshold",
                                                 "LessThanThreshold", "LessThanOrEqualToThreshold"};
     constexpr std::size_t max_queries = 20;
-    if (base::array_at(alarm, "Metrics").size() > max_queries)
-        throw MathError{"An alarm can have at most 20 queries."};
+    aws::monitoring::PutMetricAlarm alarm;
+    if (const auto read = base::read_json(definition, alarm, {}); !read) throw MathError{read.error().detail};
+    if (alarm.metrics->size() > max_queries) throw MathError{"An alarm can have at most 20 queries."};
     AlarmRule rule{parse_queries(alarm_queries(alarm))};
-    const auto missing = base::parse_enum<MissingData>(missing_data_names,
-                                                       base::text_at(alarm, "TreatMissingData", "missing"));
+    const auto missing =
+        base::parse_enum<MissingData>(missing_data_names, alarm.treat_missing_data.value_or("missing"));
     if (!missing) throw MathError{"TreatMissingData must be breaching, notBreaching, ignore or missing."};
     rule.missing_data = *missing;
     rule.period_s = rule.queries[0].period_s;
     if (std::ranges::count(rule.queries, rule.period_s, &MetricQuery::period_s) != std::ssize(rule.queries))
         throw MathError{"All metrics of an alarm must have the same period."};
-    const std::int64_t periods = base::number_at(alarm, "EvaluationPeriods"),
-                       needed = base::number_at(alarm, "DatapointsToAlarm", periods);
+    const std::int64_t periods = alarm.evaluation_periods,
+                       needed = alarm.datapoints_to_alarm.value_or(periods);
     if (periods < 1 || periods > 1440 || periods * rule.period_s > 7 * 86'400)
         throw MathError{"EvaluationPeriods must be 1 to 1440, and all periods together at most seven days."};
     if (needed < 1 || needed > periods)
         throw MathError{"DatapointsToAlarm must not be greater than EvaluationPeriods."};
     rule.periods = static_cast<std::int32_t>(periods);
     rule.datapoints_to_alarm = static_cast<std::int32_t>(needed);
-    if (alarm.contains("ThresholdMetricId"))
+    if (alarm.threshold_metric_id.is_set())
         throw MathError{"Riparium does not support anomaly detection.", true};
 
-    const auto comparison =
-        base::parse_enum<api::Comparison>(comparisons, base::text_at(alarm, "ComparisonOperator"));
-    const auto threshold = base::real_at(alarm, "Threshold");
-    if (!comparison || !threshold)
+    const auto comparison = base::parse_enum<api::Comparison>(comparisons, alarm.comparison_operator);
+    if (!comparison || !alarm.threshold.is_set())
         throw MathError{
             "Without a ThresholdMetricId, an alarm needs a Threshold and a ComparisonOperator for it."};
     rule.comparison = *comparison;
-    rule.threshold = *threshold;
+    rule.threshold = *alarm.threshold;
     if (std::ranges::count(rule.queries, true, &MetricQuery::returns_data) != 1)
         throw MathError{"Exactly one element of the metrics list should return data."};
     rule.watched = static_cast<std::size_t>(

@@ -24,7 +24,7 @@ struct AlarmRule {
     MissingData missing_data = MissingData::missing;
 
     /// Reads the members of PutMetricAlarm, also from an untrusted file. Throws MathError.
-    static AlarmRule parse(const base::JsonObject& alarm);
+    static AlarmRule parse(const base::JsonObject& definition);
 
     /// The resolution at which the data is read, so that the periods can slide.
     std::int32_t step_s() const;

@@ -6,27 +6,22 @@
 
 namespace gateway {
 
-std::vector<MetricQuery> parse_queries(const base::JsonArray& given) {
+std::vector<MetricQuery> parse_queries(const std::vector<aws::monitoring::MetricDataQuery>& given) {
     std::vector<MetricQuery> queries;
     std::int32_t first_period_s = 0;
-    for (const base::Json& item : given) {
-        const base::JsonObject one = item.is_object() ? item.get_object() : base::JsonObject();
-        MetricQuery query{base::text_at(one, "Id"),
-                          {},
-                          base::text_at(one, "Expression"),
-                          base::flag_at(one, "ReturnData", true)};
+    for (const aws::monitoring::MetricDataQuery& one : given) {
+        MetricQuery query{*one.id, {}, *one.expression, one.return_data.value_or(true)};
         if (query.id.empty() || query.id[0] < 'a' || query.id[0] > 'z')
             throw MathError{fmt::format("The ID \"{}\" must start with a lowercase letter.", query.id)};
         if (std::ranges::count(queries, query.id, &MetricQuery::id) > 0)
             throw MathError{fmt::format("The ID {} is used by more than one query.", query.id)};
-        if (query.expression.empty() != one.contains("MetricStat") ||
-            !base::read_json(base::object_at(one, "MetricStat.Metric"), query.metric, {}))
+        if (query.expression.empty() != one.metric_stat.is_set() ||
+            !base::read_json(base::to_json(*one.metric_stat->metric), query.metric, {}))
             throw MathError{
                 fmt::format("The query {} must have either an Expression or a MetricStat.", query.id)};
-        query.label = base::text_at(one, "Label", query.expression.empty() ? query.metric.name : query.id);
-        query.statistic = base::text_at(one, "MetricStat.Stat");
-        const std::int64_t period_s =
-            base::number_at(one, "MetricStat.Period", base::number_at(one, "Period"));
+        query.label = one.label.value_or(query.expression.empty() ? query.metric.name : query.id);
+        query.statistic = *one.metric_stat->stat;
+        const std::int64_t period_s = one.metric_stat->period.value_or(*one.period);
         query.period_s = static_cast<std::int32_t>(std::clamp<std::int64_t>(period_s, 0, 86'400));
         if (first_period_s == 0) first_period_s = query.period_s;
         queries.push_back(std::move(query));

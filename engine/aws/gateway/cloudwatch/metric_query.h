@@ -4,6 +4,7 @@
 
 #include "aws/gateway/cloudwatch/metric_math.h"
 #include "aws/gateway/store/service_stores.h"
+#include "aws/types/monitoring.h"
 
 namespace gateway {
 
@@ -16,8 +17,8 @@ struct MetricQuery {
     std::int32_t period_s = 0; ///< For an expression, that of the first metric unless it is given.
 };
 
-/// Reads a list of MetricDataQuery. Throws MathError if an ID or a query is invalid.
-std::vector<MetricQuery> parse_queries(const base::JsonArray& given);
+/// Throws MathError if an ID or a query is invalid.
+std::vector<MetricQuery> parse_queries(const std::vector<aws::monitoring::MetricDataQuery>& given);
 /// Throws MathError for a statistic other than Average, Sum, Minimum, Maximum and SampleCount.
 void require_statistic(const std::string& statistic);
 

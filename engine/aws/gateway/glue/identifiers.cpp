@@ -9,16 +9,26 @@
 namespace gateway::glue {
 namespace {
 
-std::string describe_schema_id(const Call& call) {
-    return fmt::format("RegistryName: {}, SchemaName: {}, SchemaArn: {}",
-                       call.text("SchemaId.RegistryName", "null"), call.text("SchemaId.SchemaName", "null"),
-                       call.text("SchemaId.SchemaArn", "null"));
+std::string describe_schema_id(const aws::glue::SchemaId& id) {
+    return fmt::format("RegistryName: {}, SchemaName: {}, SchemaArn: {}", id.registry_name.value_or("null"),
+                       id.schema_name.value_or("null"), id.schema_arn.value_or("null"));
 }
 
-GlueVersionRef find_version_by_id(const Call& call) {
-    if (call.in.contains("SchemaId") || call.in.contains("SchemaVersionNumber"))
+std::string schema_arn(const Call& call, const aws::glue::SchemaId& id) {
+    if (id.schema_arn.is_set() && (id.schema_name.is_set() || id.registry_name.is_set()))
+        throw_invalid_input(
+            "One of (registryName and schemaName) or schemaArn has to be provided, both cannot be provided.");
+    if (id.schema_arn.is_set()) return *id.schema_arn;
+    if (!id.schema_name.is_set())
+        throw_invalid_input("At least one of (registryName and schemaName) or schemaArn has to be provided.");
+    return call.arn(
+        "glue", fmt::format("schema/{}/{}", id.registry_name.value_or(default_registry), *id.schema_name));
+}
+
+GlueVersionRef find_version_by_id(const Call& call, const VersionSelector& selector) {
+    if (selector.schema_id.is_set() || selector.schema_version_number.is_set())
         throw_invalid_input("No other input parameters can be specified when fetching by SchemaVersionId.");
-    return call.store().glue.find_version(call.arn("glue", ""), call.text("SchemaVersionId"));
+    return call.store().glue.find_version(call.arn("glue", ""), *selector.schema_version_id);
 }
 
 } // namespace
@@ -36,83 +46,70 @@ void throw_quota_exceeded(std::string_view resources) {
                     fmt::format("More {} cannot be created. The maximum limit has been reached.", resources));
 }
 
-std::string registry_arn(const Call& call) {
-    const std::size_t given = object_at(call.in, "RegistryId").size();
+std::string registry_arn(const Call& call, const aws::glue::RegistryId& id) {
+    const int given = id.registry_name.is_set() + id.registry_arn.is_set();
     const Shape* shape = call.operation->model->input.member("RegistryId");
     if (given > 1 || (given == 0 && shape && shape->required))
         throw_invalid_input(
             "One of registryName or registryArn has to be provided, both cannot be provided.");
-    const std::string name =
-        call.text("RegistryId.RegistryName", call.text("RegistryName", default_registry));
-    return call.text("RegistryId.RegistryArn", call.arn("glue", "registry/" + name));
+    return id.registry_arn.value_or(
+        call.arn("glue", "registry/" + id.registry_name.value_or(default_registry)));
 }
 
-std::string schema_arn(const Call& call) {
-    if (call.in.contains("SchemaName"))
-        return glue_schema_prefix(registry_arn(call)) + call.text("SchemaName");
-    const JsonObject& id = object_at(call.in, "SchemaId");
-    if (id.contains("SchemaArn") && id.size() > 1)
-        throw_invalid_input(
-            "One of (registryName and schemaName) or schemaArn has to be provided, both cannot be provided.");
-    if (id.contains("SchemaArn")) return text_at(id, "SchemaArn");
-    if (!id.contains("SchemaName"))
-        throw_invalid_input("At least one of (registryName and schemaName) or schemaArn has to be provided.");
-    return call.arn("glue", fmt::format("schema/{}/{}", text_at(id, "RegistryName", default_registry),
-                                        text_at(id, "SchemaName")));
-}
-
-GlueResource& registry_of(const Call& call) {
-    const std::string arn = registry_arn(call);
+GlueResource& registry_of(const Call& call, const aws::glue::RegistryId& id) {
+    const std::string arn = registry_arn(call, id);
     GlueResource* registry = find_in(call.store().glue.registries, arn);
     if (registry && arn.starts_with(call.arn("glue", ""))) return *registry;
-    throw_entity_not_found(call.text("RegistryId.RegistryArn").empty()
-                               ? "Registry is not found. RegistryName: " + glue_name(arn)
-                               : "Registry is not found. RegistryArn: " + arn);
+    throw_entity_not_found(id.registry_arn->empty() ? "Registry is not found. RegistryName: " + glue_name(arn)
+                                                    : "Registry is not found. RegistryArn: " + arn);
 }
 
-GlueSchema& schema_of(const Call& call) {
-    GlueSchema* schema = find_in(call.store().glue.schemas, schema_arn(call));
+GlueSchema& schema_of(const Call& call, const aws::glue::SchemaId& id) {
+    GlueSchema* schema = find_in(call.store().glue.schemas, schema_arn(call, id));
     if (schema && schema->arn.starts_with(call.arn("glue", ""))) return *schema;
-    throw_entity_not_found("Schema is not found. " + describe_schema_id(call));
+    throw_entity_not_found("Schema is not found. " + describe_schema_id(id));
 }
 
-GlueVersionRef version_of(const Call& call, const std::string& number_member) {
-    if (call.in.contains("SchemaVersionId")) {
-        if (const GlueVersionRef found = find_version_by_id(call); found.version) return found;
+GlueVersionRef version_of(const Call& call, const VersionSelector& selector) {
+    if (selector.schema_version_id.is_set()) {
+        if (const GlueVersionRef found = find_version_by_id(call, selector); found.version) return found;
         throw_entity_not_found("Schema version is not found. SchemaVersionId: " +
-                               call.text("SchemaVersionId"));
+                               *selector.schema_version_id);
     }
-    GlueSchema& schema = schema_of(call);
-    const bool latest = flag_at(call.in, number_member + ".LatestVersion");
-    const std::int64_t number = call.number(number_member + ".VersionNumber");
+    GlueSchema& schema = schema_of(call, *selector.schema_id);
+    const bool latest = *selector.schema_version_number->latest_version;
+    const std::int64_t number = *selector.schema_version_number->version_number;
     if (latest && number > 0) throw_invalid_input("Only one of VersionNumber or LatestVersion is required.");
     if (!latest && number == 0) throw_invalid_input("One of version number (or) latest version is required.");
     const auto found =
         std::ranges::find(schema.versions, latest ? schema.latest_version() : number, &GlueVersion::number);
     if (found != schema.versions.end()) return {&schema, &*found};
-    throw_entity_not_found(
-        fmt::format("Schema version is not found. {}, VersionNumber: {}, isLatestVersion: {}",
-                    describe_schema_id(call), latest ? "null" : std::to_string(number), latest));
+    throw_entity_not_found(fmt::format(
+        "Schema version is not found. {}, VersionNumber: {}, isLatestVersion: {}",
+        describe_schema_id(*selector.schema_id), latest ? "null" : std::to_string(number), latest));
 }
 
 std::vector<std::string> authorized_arns(const Call& call) {
-    const Resource& resource = call.operation->permission.resource;
-    if (resource.type == Resource::Type::glue_registry) {
-        const bool lists_all =
-            call.operation->name == "ListSchemas" && object_at(call.in, "RegistryId").empty();
-        return {lists_all ? "*" : registry_arn(call)};
+    aws::glue::RegistryId registry;
+    call.read(registry); // CreateRegistry has a RegistryName instead of a RegistryId.
+    call.read("RegistryId", registry);
+    if (call.operation->name == "ListSchemas" && registry == aws::glue::RegistryId()) return {"*"};
+    if (call.operation->permission.resource.type == Resource::Type::glue_registry)
+        return {registry_arn(call, registry)};
+    VersionSelector selector;
+    call.read(selector);
+    if (!selector.schema_version_id.is_set()) {
+        const std::string arn =
+            call.operation->name == "CreateSchema"
+                ? glue_schema_prefix(registry_arn(call, registry)) + call.text("SchemaName")
+                : schema_arn(call, *selector.schema_id);
+        return {glue_registry_of(arn), arn};
     }
-    if (!call.in.contains("SchemaVersionId")) return {glue_registry_of(schema_arn(call)), schema_arn(call)};
     // AWS authorizes GetSchemaVersion by ID only on "*", as the IAM examples for its deserializers show.
     const GlueSchema* schema =
-        call.operation->name == "GetSchemaVersion" ? nullptr : find_version_by_id(call).schema;
+        call.operation->name == "GetSchemaVersion" ? nullptr : find_version_by_id(call, selector).schema;
     if (!schema) return {"*"};
     return {glue_registry_of(schema->arn), schema->arn};
-}
-
-JsonObject page(Call& call, std::string_view name, const JsonArray& all) {
-    call.in.emplace("MaxResults", 25);
-    return call.page(name, all);
 }
 
 } // namespace gateway::glue

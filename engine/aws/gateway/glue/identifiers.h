@@ -5,30 +5,35 @@
 
 #include "aws/gateway/call.h"
 #include "aws/gateway/store/glue_store.h"
+#include "aws/types/glue.h"
 
 namespace gateway::glue {
 
-inline constexpr std::string_view default_registry = "default-registry";
+inline constexpr const char* default_registry = "default-registry";
+
+/// Names a version by its ID, or by its schema and number.
+using VersionSelector = aws::glue::GetSchemaVersion;
 
 [[noreturn]] void throw_invalid_input(std::string message);
 [[noreturn]] void throw_entity_not_found(std::string message);
 /// `resources` is a plural, such as "registries".
 [[noreturn]] void throw_quota_exceeded(std::string_view resources);
 
-/// These two return the ARN that the call names, whether it exists or not. A call that names no registry
-/// means the default one.
-std::string registry_arn(const Call& call);
-std::string schema_arn(const Call& call);
+/// Returns the ARN of a registry, whether it exists or not. An empty `id` means the default registry.
+std::string registry_arn(const Call& call, const aws::glue::RegistryId& id);
 
 /// These throw EntityNotFoundException unless the resource exists in the caller's region.
-GlueResource& registry_of(const Call& call);
-GlueSchema& schema_of(const Call& call);
-GlueVersionRef version_of(const Call& call, const std::string& number_member = "SchemaVersionNumber");
+GlueResource& registry_of(const Call& call, const aws::glue::RegistryId& id);
+GlueSchema& schema_of(const Call& call, const aws::glue::SchemaId& id);
+GlueVersionRef version_of(const Call& call, const VersionSelector& selector);
 
 /// Returns the resources on all of which the caller needs the operation's action.
 std::vector<std::string> authorized_arns(const Call& call);
 
 /// Call::page() with Glue's default page size.
-JsonObject page(Call& call, std::string_view name, const JsonArray& all);
+JsonObject page(Call& call, const auto&... list) {
+    call.in.emplace("MaxResults", 25);
+    return call.page(list...);
+}
 
 } // namespace gateway::glue

@@ -82,15 +82,15 @@ const GlueVersion* find_by_definition(const GlueSchema& schema, const std::strin
     return nullptr;
 }
 
-const GlueVersion& register_definition(const Call& call, GlueSchema& schema) {
-    const std::string definition = call.text("SchemaDefinition");
+const GlueVersion& register_definition(const Call& call, const aws::glue::SchemaId& id,
+                                       const std::string& definition) {
+    GlueSchema& schema = schema_of(call, id);
     if (const GlueVersion* known = find_by_definition(schema, definition)) return *known;
     if (schema.compatibility == GlueCompatibility::disabled && !schema.versions.empty())
         throw_invalid_input(fmt::format("Compatibility DISABLED does not allow versioning. SchemaId: "
                                         "SchemaId(schemaArn={}, schemaName={}, registryName={})",
-                                        call.text("SchemaId.SchemaArn", "null"),
-                                        call.text("SchemaId.SchemaName", "null"),
-                                        call.text("SchemaId.RegistryName", "null")));
+                                        id.schema_arn.value_or("null"), id.schema_name.value_or("null"),
+                                        id.registry_name.value_or("null")));
     check_version_quotas(call, schema, definition.size());
     const serde::SchemaPtr parsed = parse_definition(schema.format, definition);
     const std::string reason = first_incompatibility(schema, *parsed, call.gateway.clock());

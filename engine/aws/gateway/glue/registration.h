@@ -13,8 +13,9 @@ inline constexpr std::size_t max_versions = 10'000;
 /// Returns the version that has the same canonical text as `definition`, or null.
 const GlueVersion* find_by_definition(const GlueSchema& schema, const std::string& definition);
 
-/// Returns the version with the call's SchemaDefinition, and adds it if it is new. An incompatible one is
+/// Returns the schema's version with this definition, and adds it if it is new. An incompatible one is
 /// added as failed, and the reason becomes a note.
-const GlueVersion& register_definition(const Call& call, GlueSchema& schema);
+const GlueVersion& register_definition(const Call& call, const aws::glue::SchemaId& id,
+                                       const std::string& definition);
 
 } // namespace gateway::glue

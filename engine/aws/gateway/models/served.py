@@ -266,8 +266,25 @@ OVERRIDES = {
 }
 
 RESPONSE_MEMBERS = {
-    'ec2': {},
-    'logs': {},
+    'application-autoscaling': {'DescribeScalableTargetsResponse': 'ScalableTargets:[document] NextToken',
+                                'DescribeScalingPoliciesResponse': 'ScalingPolicies:[document] NextToken',
+                                'PutScalingPolicyResponse': 'PolicyARN'},
+    'ec2': {'SecurityGroup': 'groupId groupName vpcId ownerId groupDescription',
+            'Subnet': 'subnetId vpcId availabilityZone availabilityZoneId state defaultForAz ownerId',
+            'Vpc': 'vpcId isDefault state cidrBlock'},
+    'iam': {'EvaluationResult': 'EvalActionName EvalResourceName EvalDecision MatchedStatements',
+            'ListGroupsForUserResponse': 'Groups:[document] IsTruncated',
+            'ListMFADevicesResponse': 'MFADevices:[document] IsTruncated',
+            'ListSSHPublicKeysResponse': 'SSHPublicKeys:[document] IsTruncated',
+            'ListServiceSpecificCredentialsResponse': 'ServiceSpecificCredentials:[document] IsTruncated',
+            'ListSigningCertificatesResponse': 'Certificates:[document] IsTruncated',
+            'ListVirtualMFADevicesResponse': 'VirtualMFADevices:[document] IsTruncated',
+            'Statement': 'SourcePolicyId',
+            'UpdateRoleResponse': 'Role:Role'},
+    'monitoring': {'DescribeAlarmsOutput': 'MetricAlarms:[document] NextToken'},
+    'secretsmanager': {'CreateSecretResponse': 'ARN Name VersionId',
+                       'DescribeSecretResponse': 'ARN Name Description KmsKeyId Tags CreatedDate VersionIdsToStages DeletedDate',
+                       'SecretListEntry': 'ARN Name Description KmsKeyId Tags CreatedDate SecretVersionsToStages DeletedDate'},
 
     'kafka': {
         'BrokerNodeInfo': 'attachedENIId brokerId:long clientSubnet clientVpcIpAddress currentBrokerSoftwareInfo endpoints',

@@ -1,4 +1,5 @@
 // ACM Private CA, which issues client certificates. Every CA signs with the account's single key.
+#include "aws/types/acm_pca.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
@@ -14,15 +15,15 @@ namespace gateway {
 namespace {
 
 /// Also finds a CA that is deleted but can still be restored.
-PrivateCa& restorable_private_ca(const Call& call) {
-    PrivateCa* found = find_in(call.store().acm_pca.authorities, call.text("CertificateAuthorityArn"));
+PrivateCa& restorable_private_ca(const Call& call, const std::string& arn) {
+    PrivateCa* found = find_in(call.store().acm_pca.authorities, arn);
     if (!found || found->restorable_until.value_or(call.now) < call.now)
         throw_api_error("ResourceNotFoundException", "Could not find the certificate authority.");
     return *found;
 }
 
-PrivateCa& requested_private_ca(const Call& call) {
-    PrivateCa& authority = restorable_private_ca(call);
+PrivateCa& requested_private_ca(const Call& call, const std::string& arn) {
+    PrivateCa& authority = restorable_private_ca(call, arn);
     if (authority.restorable_until)
         throw_api_error("InvalidStateException", "The certificate authority is deleted. Restore it first.");
     return authority;
@@ -38,7 +39,8 @@ crypto::Identity account_authority(const Call& call) {
     return {authority_file(call, "ca.pem"), authority_file(call, "ca.key")};
 }
 
-JsonObject create_authority(Call& call) {
+aws::acm_pca::CreateCertificateAuthority::Response
+create_authority(Call& call, const aws::acm_pca::CreateCertificateAuthority& in) {
     auto& authorities = call.store().acm_pca.authorities;
     std::erase_if(authorities, [&](const auto& entry) {
         return entry.second.restorable_until.value_or(call.now) < call.now;
@@ -49,94 +51,94 @@ JsonObject create_authority(Call& call) {
     authority.created = call.now;
     authority.settings = only(call.in, {"CertificateAuthorityConfiguration", "RevocationConfiguration",
                                         "KeyStorageSecurityStandard", "UsageMode"});
-    authority.settings["Type"] = call.text("CertificateAuthorityType");
-    add_resource_tags(call, authority.tags);
-    return {{"CertificateAuthorityArn", arn}};
+    authority.settings["Type"] = in.certificate_authority_type;
+    add_resource_tags(call, authority.tags, resource_tag_map(*in.tags));
+    return {.certificate_authority_arn = arn};
 }
 
-JsonObject ca_json(const Call& call, const PrivateCa& authority) {
-    JsonObject out{{"Arn", authority.arn},
-                   {"OwnerAccount", iam::account_id},
-                   {"Type", "ROOT"},
-                   {"Status", authority.restorable_until ? "DELETED"
-                              : authority.disabled       ? "DISABLED"
-                                                         : "ACTIVE"},
-                   {"CreatedAt", call.time(authority.created)},
-                   {"KeyStorageSecurityStandard", "FIPS_140_2_LEVEL_3_OR_HIGHER"},
-                   {"UsageMode", "GENERAL_PURPOSE"}};
-    make_at(out, "RevocationConfiguration.CrlConfiguration.Enabled") = false;
-    make_at(out, "RevocationConfiguration.OcspConfiguration.Enabled") = false;
-    base::merge(out, authority.settings);
-    if (authority.restorable_until) out["RestorableUntil"] = call.time(*authority.restorable_until);
-    if (const auto info = crypto::describe(authority_file(call, "ca.pem")))
-        base::merge(out, {{"Serial", base::lower_case(info->serial)},
-                          {"NotBefore", call.time(info->period.from)},
-                          {"NotAfter", call.time(info->period.until)}});
+aws::acm_pca::CertificateAuthority describe_private_ca(const Call& call, const PrivateCa& authority) {
+    aws::acm_pca::CertificateAuthority out{.arn = authority.arn,
+                                           .owner_account = iam::account_id,
+                                           .created_at = authority.created,
+                                           .type = "ROOT",
+                                           .status = authority.restorable_until ? "DELETED"
+                                                     : authority.disabled       ? "DISABLED"
+                                                                                : "ACTIVE",
+                                           .restorable_until = authority.restorable_until,
+                                           .key_storage_security_standard = "FIPS_140_2_LEVEL_3_OR_HIGHER",
+                                           .usage_mode = "GENERAL_PURPOSE"};
+    out.revocation_configuration.edit().crl_configuration.edit().enabled = false;
+    out.revocation_configuration.edit().ocsp_configuration.edit().enabled = false;
+    call.require_valid(base::read_json(authority.settings, out, "settings"));
+    if (const auto info = crypto::describe(authority_file(call, "ca.pem"))) {
+        out.serial = base::lower_case(info->serial);
+        out.not_before = info->period.from;
+        out.not_after = info->period.until;
+    }
     return out;
 }
 
-JsonObject describe_authority(Call& call) {
-    return {{"CertificateAuthority", ca_json(call, restorable_private_ca(call))}};
+aws::acm_pca::DescribeCertificateAuthority::Response
+describe_authority(Call& call, const aws::acm_pca::DescribeCertificateAuthority& in) {
+    return {describe_private_ca(call, restorable_private_ca(call, in.certificate_authority_arn))};
 }
 
-JsonObject list_authorities(Call& call) {
-    JsonArray all;
+JsonObject list_authorities(Call& call, const aws::acm_pca::ListCertificateAuthorities&) {
+    std::vector<aws::acm_pca::CertificateAuthority> all;
     for (const auto& [arn, authority] : call.store().acm_pca.authorities)
         if (authority.restorable_until.value_or(call.now) >= call.now)
-            all.push_back(ca_json(call, authority));
-    return call.page("CertificateAuthorities", all);
+            all.push_back(describe_private_ca(call, authority));
+    return call.page(aws::acm_pca::ListCertificateAuthorities::Response{.certificate_authorities = all});
 }
 
-JsonObject update_authority(Call& call) {
-    PrivateCa& authority = requested_private_ca(call);
-    if (call.in.contains("Status")) authority.disabled = call.text("Status") == "DISABLED";
-    if (const Json* revocation = call.in.if_contains("RevocationConfiguration"))
-        authority.settings["RevocationConfiguration"] = *revocation;
-    return {};
+void update_authority(Call& call, const aws::acm_pca::UpdateCertificateAuthority& in) {
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
+    if (in.status.is_set()) authority.disabled = *in.status == "DISABLED";
+    if (in.revocation_configuration.is_set())
+        authority.settings["RevocationConfiguration"] = to_json(*in.revocation_configuration);
 }
 
-JsonObject delete_authority(Call& call) {
-    PrivateCa& authority = requested_private_ca(call);
+void delete_authority(Call& call, const aws::acm_pca::DeleteCertificateAuthority& in) {
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     if (!authority.disabled)
         throw_api_error("InvalidStateException", "The certificate authority must be DISABLED to be deleted.");
-    authority.restorable_until = call.now + call.number("PermanentDeletionTimeInDays", 30) * 86'400'000;
-    return {};
+    authority.restorable_until = call.now + in.permanent_deletion_time_in_days.value_or(30) * 86'400'000;
 }
 
-JsonObject restore_authority(Call& call) {
-    if (!std::exchange(restorable_private_ca(call).restorable_until, std::nullopt))
+void restore_authority(Call& call, const aws::acm_pca::RestoreCertificateAuthority& in) {
+    if (!std::exchange(restorable_private_ca(call, in.certificate_authority_arn).restorable_until,
+                       std::nullopt))
         throw_api_error("InvalidStateException", "The certificate authority is not deleted.");
-    return {};
 }
 
 /// The request is stored, because each signature differs and Terraform would see a change.
-JsonObject authority_signing_request(Call& call) {
-    PrivateCa& authority = requested_private_ca(call);
+aws::acm_pca::GetCertificateAuthorityCsr::Response
+authority_signing_request(Call& call, const aws::acm_pca::GetCertificateAuthorityCsr& in) {
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     if (authority.signing_request.empty()) {
         const auto request = crypto::signing_request(account_authority(call));
         if (!request) throw ApiError{500, "InternalFailure", request.error().detail, {}};
         authority.signing_request = *request;
     }
-    return {{"Csr", authority.signing_request}};
+    return {.csr = authority.signing_request};
 }
 
-JsonObject import_authority_certificate(Call& call) {
-    PrivateCa& authority = requested_private_ca(call);
+void import_authority_certificate(Call& call, const aws::acm_pca::ImportCertificateAuthorityCertificate& in) {
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     authority.imported_certificate = decode_blob(call, "Certificate");
     authority.imported_chain = decode_blob(call, "CertificateChain");
     if (const auto valid = crypto::check_identity(
             {authority.imported_certificate, authority_file(call, "ca.key")}, call.now);
         !valid)
         throw_api_error("CertificateMismatchException", valid.error().detail);
-    return {};
 }
 
-JsonObject authority_certificate(Call& call) {
-    const PrivateCa& authority = requested_private_ca(call);
-    if (authority.imported_certificate.empty()) return {{"Certificate", authority_file(call, "ca.pem")}};
-    JsonObject out{{"Certificate", authority.imported_certificate}};
-    if (!authority.imported_chain.empty()) out["CertificateChain"] = authority.imported_chain;
-    return out;
+aws::acm_pca::GetCertificateAuthorityCertificate::Response
+authority_certificate(Call& call, const aws::acm_pca::GetCertificateAuthorityCertificate& in) {
+    const PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
+    if (authority.imported_certificate.empty()) return {.certificate = authority_file(call, "ca.pem")};
+    if (authority.imported_chain.empty()) return {.certificate = authority.imported_certificate};
+    return {.certificate = authority.imported_certificate, .certificate_chain = authority.imported_chain};
 }
 
 /// Every CA has the account's key, so the account's CA certificate answers the request of each.
@@ -149,17 +151,15 @@ base::Result<std::string> certify_authority(const Call& call, std::string_view r
                     "Riparium issues a CA certificate only for a request from GetCertificateAuthorityCsr.");
 }
 
-JsonObject issue_certificate(Call& call) {
-    const std::string unit = call.text("Validity.Type");
-    const auto days = static_cast<int>(
-        std::min<std::int64_t>(36'500, call.number("Validity.Value") * (unit == "DAYS"     ? 1
-                                                                        : unit == "MONTHS" ? 30
-                                                                                           : 365)));
-    PrivateCa& authority = requested_private_ca(call);
+aws::acm_pca::IssueCertificate::Response issue_certificate(Call& call,
+                                                           const aws::acm_pca::IssueCertificate& in) {
+    const int unit_days = *in.validity.type == "DAYS" ? 1 : *in.validity.type == "MONTHS" ? 30 : 365;
+    const auto days = static_cast<int>(std::min<std::int64_t>(36'500, *in.validity.value * unit_days));
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     if (authority.disabled)
         throw_api_error("InvalidStateException", "The certificate authority is disabled.");
     const std::string request = decode_blob(call, "Csr");
-    const auto certificate = call.text("TemplateArn").find("CACertificate") != std::string::npos
+    const auto certificate = in.template_arn->find("CACertificate") != std::string::npos
                                  ? certify_authority(call, request)
                                  : crypto::issue_from_csr(account_authority(call), request,
                                                           crypto::validity_period(call.now, days));
@@ -169,17 +169,17 @@ JsonObject issue_certificate(Call& call) {
         throw_api_error(
             "InvalidArgsException",
             fmt::format("{} is reserved for a cluster node. Choose another name.", info->subject));
-    const std::string arn = fmt::format("{}/certificate/{}", call.text("CertificateAuthorityArn"),
-                                        base::lower_case(info->serial));
+    const std::string arn =
+        fmt::format("{}/certificate/{}", in.certificate_authority_arn, base::lower_case(info->serial));
     authority.certificates[arn] = *certificate;
-    return {{"CertificateArn", arn}};
+    return {.certificate_arn = arn};
 }
 
-JsonObject get_certificate(Call& call) {
+aws::acm_pca::GetCertificate::Response get_certificate(Call& call, const aws::acm_pca::GetCertificate& in) {
     const std::string* certificate =
-        find_in(requested_private_ca(call).certificates, call.text("CertificateArn"));
+        find_in(requested_private_ca(call, in.certificate_authority_arn).certificates, in.certificate_arn);
     if (!certificate) throw_api_error("ResourceNotFoundException", "Could not find the certificate.");
-    return {{"Certificate", *certificate}, {"CertificateChain", authority_file(call, "ca.pem")}};
+    return {.certificate = *certificate, .certificate_chain = authority_file(call, "ca.pem")};
 }
 
 /// Tools write a serial number with or without colons and leading zeros.
@@ -190,70 +190,55 @@ std::string plain_serial(std::string_view serial) {
 }
 
 /// As on MSK, brokers do not check whether a Private CA has revoked a certificate.
-JsonObject revoke_certificate(Call& call) {
-    PrivateCa& authority = requested_private_ca(call);
+void revoke_certificate(Call& call, const aws::acm_pca::RevokeCertificate& in) {
+    PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     for (const auto& [arn, certificate] : authority.certificates) {
-        if (plain_serial(arn.substr(arn.rfind('/') + 1)) != plain_serial(call.text("CertificateSerial")))
-            continue;
+        if (plain_serial(arn.substr(arn.rfind('/') + 1)) != plain_serial(in.certificate_serial)) continue;
         if (!authority.revoked.insert(arn).second)
             throw_api_error("RequestAlreadyProcessedException", "The certificate is already revoked.");
-        return {};
+        return;
     }
     throw_api_error("ResourceNotFoundException", "Could not find the certificate.");
 }
 
-JsonObject tag_authority(Call& call) {
-    add_resource_tags(call, requested_private_ca(call).tags);
-    return {};
+void tag_authority(Call& call, const aws::acm_pca::TagCertificateAuthority& in) {
+    add_resource_tags(call, requested_private_ca(call, in.certificate_authority_arn).tags,
+                      resource_tag_map(in.tags));
 }
 
-JsonObject untag_authority(Call& call) {
-    ResourceTags& tags = requested_private_ca(call).tags;
-    for (const Json& tag : array_at(call.in, "Tags")) tags.erase(text_at(tag.as_object(), "Key"));
-    return {};
+void untag_authority(Call& call, const aws::acm_pca::UntagCertificateAuthority& in) {
+    ResourceTags& tags = requested_private_ca(call, in.certificate_authority_arn).tags;
+    for (const auto& tag : in.tags) tags.erase(*tag.key);
 }
 
-JsonObject list_authority_tags(Call& call) {
-    return {{"Tags", resource_tag_list(requested_private_ca(call).tags)}};
+aws::acm_pca::ListTags::Response list_authority_tags(Call& call, const aws::acm_pca::ListTags& in) {
+    return {.tags = resource_tag_list<aws::acm_pca::Tag>(
+                requested_private_ca(call, in.certificate_authority_arn).tags)};
 }
 
 } // namespace
 
 Service acm_pca_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource authority{Resource::Type::arn, "CertificateAuthorityArn"};
-    return {
-        "acm-pca",
-        "ValidationException",
-        {{"CreateCertificateAuthority", aws_json, writes,
-          needs("acm-pca:CreateCertificateAuthority", any_resource), create_authority},
-         {"DescribeCertificateAuthority", aws_json, reads,
-          needs("acm-pca:DescribeCertificateAuthority", authority), describe_authority},
-         {"ListCertificateAuthorities", aws_json, reads,
-          needs("acm-pca:ListCertificateAuthorities", any_resource), list_authorities},
-         {"UpdateCertificateAuthority", aws_json, writes,
-          needs("acm-pca:UpdateCertificateAuthority", authority), update_authority},
-         {"DeleteCertificateAuthority", aws_json, writes,
-          needs("acm-pca:DeleteCertificateAuthority", authority), delete_authority},
-         {"RestoreCertificateAuthority", aws_json, writes,
-          needs("acm-pca:RestoreCertificateAuthority", authority), restore_authority},
-         {"GetCertificateAuthorityCsr", aws_json, writes,
-          needs("acm-pca:GetCertificateAuthorityCsr", authority), authority_signing_request},
-         {"ImportCertificateAuthorityCertificate", aws_json, writes,
-          needs("acm-pca:ImportCertificateAuthorityCertificate", authority), import_authority_certificate},
-         {"GetCertificateAuthorityCertificate", aws_json, reads,
-          needs("acm-pca:GetCertificateAuthorityCertificate", authority), authority_certificate},
-         {"IssueCertificate", aws_json, writes, needs("acm-pca:IssueCertificate", authority),
-          issue_certificate},
-         {"GetCertificate", aws_json, reads, needs("acm-pca:GetCertificate", authority), get_certificate},
-         {"RevokeCertificate", aws_json, writes, needs("acm-pca:RevokeCertificate", authority),
-          revoke_certificate},
-         {"TagCertificateAuthority", aws_json, writes, needs("acm-pca:TagCertificateAuthority", authority),
-          tag_authority},
-         {"UntagCertificateAuthority", aws_json, writes,
-          needs("acm-pca:UntagCertificateAuthority", authority), untag_authority},
-         {"ListTags", aws_json, reads, needs("acm-pca:ListTags", authority), list_authority_tags}}};
+    return {"acm-pca",
+            "ValidationException",
+            {{writes, needs("acm-pca:CreateCertificateAuthority", any_resource), create_authority},
+             {reads, needs("acm-pca:DescribeCertificateAuthority", authority), describe_authority},
+             {reads, needs("acm-pca:ListCertificateAuthorities", any_resource), list_authorities},
+             {writes, needs("acm-pca:UpdateCertificateAuthority", authority), update_authority},
+             {writes, needs("acm-pca:DeleteCertificateAuthority", authority), delete_authority},
+             {writes, needs("acm-pca:RestoreCertificateAuthority", authority), restore_authority},
+             {writes, needs("acm-pca:GetCertificateAuthorityCsr", authority), authority_signing_request},
+             {writes, needs("acm-pca:ImportCertificateAuthorityCertificate", authority),
+              import_authority_certificate},
+             {reads, needs("acm-pca:GetCertificateAuthorityCertificate", authority), authority_certificate},
+             {writes, needs("acm-pca:IssueCertificate", authority), issue_certificate},
+             {reads, needs("acm-pca:GetCertificate", authority), get_certificate},
+             {writes, needs("acm-pca:RevokeCertificate", authority), revoke_certificate},
+             {writes, needs("acm-pca:TagCertificateAuthority", authority), tag_authority},
+             {writes, needs("acm-pca:UntagCertificateAuthority", authority), untag_authority},
+             {reads, needs("acm-pca:ListTags", authority), list_authority_tags}}};
 }
 
 } // namespace gateway

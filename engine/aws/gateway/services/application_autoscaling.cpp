@@ -1,4 +1,5 @@
 // Application Auto Scaling for broker storage. scale_storage() applies the policies.
+#include "aws/types/application_autoscaling.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
@@ -10,21 +11,19 @@
 namespace gateway {
 namespace {
 
-/// Returns the ARN of the cluster that the call names.
-std::string scalable_cluster(const Call& call) {
-    const Cluster* cluster = find_in(call.store().msk.clusters, call.text("ResourceId"));
+std::string scalable_cluster(const Call& call, const std::string& resource_id) {
+    const Cluster* cluster = find_in(call.store().msk.clusters, resource_id);
     if (!cluster || !cluster->info.provisioned || !cluster->info.provisioned->volume_gib)
         throw_api_error("ValidationException",
                         "ResourceId must be the ARN of a cluster with Standard brokers.");
     return cluster->info.arn;
 }
 
-StorageScaling& registered_scaling(const Call& call) {
-    StorageScaling* scaling = find_in(call.store().auto_scaling.clusters, call.text("ResourceId"));
+StorageScaling& registered_scaling(const Call& call, const std::string& resource_id) {
+    StorageScaling* scaling = find_in(call.store().auto_scaling.clusters, resource_id);
     if (!scaling)
-        throw_api_error(
-            "ObjectNotFoundException",
-            fmt::format("No scalable target registered for resource ID: {}", call.text("ResourceId")));
+        throw_api_error("ObjectNotFoundException",
+                        fmt::format("No scalable target registered for resource ID: {}", resource_id));
     return *scaling;
 }
 
@@ -36,25 +35,30 @@ std::string scalable_target_arn(const std::string& cluster_arn) {
                        iam::region_of(cluster_arn), iam::account_id, id);
 }
 
-ResourceTags& scalable_target_tags(const Call& call) {
+ResourceTags& scalable_target_tags(const Call& call, const std::string& target_arn) {
     for (auto& [arn, scaling] : call.store().auto_scaling.clusters)
-        if (scalable_target_arn(arn) == call.text("ResourceARN")) return scaling.tags;
+        if (scalable_target_arn(arn) == target_arn) return scaling.tags;
     throw_api_error("ResourceNotFoundException",
-                    fmt::format("The scalable target {} does not exist.", call.text("ResourceARN")));
+                    fmt::format("The scalable target {} does not exist.", target_arn));
 }
 
-JsonObject change_target_tags(Call& call) {
-    add_resource_tags(call, scalable_target_tags(call));
-    remove_resource_tags(call, scalable_target_tags(call));
-    return {};
+void tag_scalable_target(Call& call, const aws::application_autoscaling::TagResource& in) {
+    add_resource_tags(call, scalable_target_tags(call, in.resource_arn), in.tags);
 }
 
-JsonObject list_target_tags(Call& call) {
-    return {{"Tags", to_json(scalable_target_tags(call))}};
+void untag_scalable_target(Call& call, const aws::application_autoscaling::UntagResource& in) {
+    remove_resource_tags(scalable_target_tags(call, in.resource_arn), in.tag_keys);
 }
 
-JsonObject register_target(Call& call) {
-    const auto [entry, is_new] = call.store().auto_scaling.clusters.try_emplace(scalable_cluster(call));
+aws::application_autoscaling::ListTagsForResource::Response
+list_target_tags(Call& call, const aws::application_autoscaling::ListTagsForResource& in) {
+    return {.tags = scalable_target_tags(call, in.resource_arn)};
+}
+
+aws::application_autoscaling::RegisterScalableTarget::Response
+register_target(Call& call, const aws::application_autoscaling::RegisterScalableTarget& in) {
+    const auto [entry, is_new] =
+        call.store().auto_scaling.clusters.try_emplace(scalable_cluster(call, in.resource_id));
     ScalableTarget& target = entry->second.target;
     if (is_new)
         target.other_members = {
@@ -62,20 +66,20 @@ JsonObject register_target(Call& call) {
             {"CreationTime", call.time(call.now)},
             {"RoleARN",
              "arn:aws:iam::000000000000:role/AWSServiceRoleForApplicationAutoScaling_KafkaCluster"}};
-    add_resource_tags(call, entry->second.tags);
+    add_resource_tags(call, entry->second.tags, *in.tags);
     call.in.erase("Tags");
     call.read(target);
     if (!target.max_gib) throw_api_error("ValidationException", "A new scalable target needs a MaxCapacity.");
-    return {{"ScalableTargetARN", scalable_target_arn(entry->first)}};
+    return {scalable_target_arn(entry->first)};
 }
 
-JsonObject put_scaling_policy(Call& call) {
-    double percent = 0;
-    call.read("TargetTrackingScalingPolicyConfiguration.TargetValue", percent);
+aws::application_autoscaling::PutScalingPolicy::Response
+put_scaling_policy(Call& call, const aws::application_autoscaling::PutScalingPolicy& in) {
+    const double percent = *in.target_tracking_scaling_policy_configuration.target_value;
     if (percent > 80 || percent < (call.is_strict() ? 10 : 0))
         throw_api_error("ValidationException", "The target utilization must be between 10 and 80 percent.");
-    std::optional<ScalingPolicy>& policy = registered_scaling(call).policy;
-    const bool is_new = !policy || policy->name != call.text("PolicyName");
+    std::optional<ScalingPolicy>& policy = registered_scaling(call, in.resource_id).policy;
+    const bool is_new = !policy || policy->name != in.policy_name;
     if (policy) policy->other_members.erase("TargetTrackingScalingPolicyConfiguration");
     call.read(policy);
     if (is_new) {
@@ -83,24 +87,23 @@ JsonObject put_scaling_policy(Call& call) {
                                fmt::format("scalingPolicy:{}:policyName/{}", random_uuid(), policy->name));
         policy->other_members["CreationTime"] = call.time(call.now);
     }
-    return {{"PolicyARN", policy->arn}};
+    return {.policy_arn = policy->arn};
 }
 
-/// The scaling of the clusters that pass the call's filters.
-std::vector<const StorageScaling*> selected_scaling(const Call& call) {
-    std::vector<std::string> wanted = texts_at(call.in, "ResourceIds");
-    if (call.in.contains("ResourceId")) wanted.push_back(call.text("ResourceId"));
+/// The scaling of the clusters with the `wanted` ARNs, or of all clusters if there are none.
+std::vector<const StorageScaling*> selected_scaling(const Call& call, const std::string& service_namespace,
+                                                    const std::vector<std::string>& wanted) {
     std::vector<const StorageScaling*> selected;
     for (const auto& [arn, scaling] : call.store().auto_scaling.clusters)
-        if (call.text("ServiceNamespace") == "kafka" &&
-            (wanted.empty() || std::ranges::count(wanted, arn) > 0))
+        if (service_namespace == "kafka" && (wanted.empty() || std::ranges::count(wanted, arn) > 0))
             selected.push_back(&scaling);
     return selected;
 }
 
-JsonObject describe_scalable_targets(Call& call) {
+JsonObject describe_scalable_targets(Call& call,
+                                     const aws::application_autoscaling::DescribeScalableTargets& in) {
     JsonArray all;
-    for (const StorageScaling* scaling : selected_scaling(call)) {
+    for (const StorageScaling* scaling : selected_scaling(call, in.service_namespace, *in.resource_ids)) {
         JsonObject target{{"SuspendedState", JsonObject{{"DynamicScalingInSuspended", false},
                                                         {"DynamicScalingOutSuspended", false},
                                                         {"ScheduledScalingSuspended", false}}}};
@@ -111,56 +114,48 @@ JsonObject describe_scalable_targets(Call& call) {
     return call.page("ScalableTargets", all);
 }
 
-JsonObject describe_scaling_policies(Call& call) {
+JsonObject describe_scaling_policies(Call& call,
+                                     const aws::application_autoscaling::DescribeScalingPolicies& in) {
     JsonArray all;
-    const std::vector<std::string> names = texts_at(call.in, "PolicyNames");
-    for (const StorageScaling* scaling : selected_scaling(call))
+    const std::vector<std::string>& names = *in.policy_names;
+    std::vector<std::string> wanted;
+    if (in.resource_id.is_set()) wanted.push_back(*in.resource_id);
+    for (const StorageScaling* scaling : selected_scaling(call, in.service_namespace, wanted))
         if (scaling->policy && (names.empty() || std::ranges::count(names, scaling->policy->name) > 0))
             all.push_back(to_json(*scaling->policy));
     return call.page("ScalingPolicies", all);
 }
 
-JsonObject delete_scaling_policy(Call& call) {
-    std::optional<ScalingPolicy>& policy = registered_scaling(call).policy;
-    if (!policy || policy->name != call.text("PolicyName"))
+void delete_scaling_policy(Call& call, const aws::application_autoscaling::DeleteScalingPolicy& in) {
+    std::optional<ScalingPolicy>& policy = registered_scaling(call, in.resource_id).policy;
+    if (!policy || policy->name != in.policy_name)
         throw_api_error("ObjectNotFoundException", "No scaling policy found.");
     policy.reset();
-    return {};
 }
 
-JsonObject deregister_target(Call& call) {
-    registered_scaling(call);
-    call.store().auto_scaling.clusters.erase(call.text("ResourceId"));
-    return {};
+void deregister_target(Call& call, const aws::application_autoscaling::DeregisterScalableTarget& in) {
+    registered_scaling(call, in.resource_id);
+    call.store().auto_scaling.clusters.erase(in.resource_id);
 }
 
 } // namespace
 
 Service application_autoscaling_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource target{Resource::Type::arn, "ResourceARN"};
     return {
         "application-autoscaling",
         "ValidationException",
-        {{"RegisterScalableTarget", aws_json, writes,
-          needs("application-autoscaling:RegisterScalableTarget", any_resource), register_target},
-         {"DeregisterScalableTarget", aws_json, writes,
-          needs("application-autoscaling:DeregisterScalableTarget", any_resource), deregister_target},
-         {"TagResource", aws_json, writes, needs("application-autoscaling:TagResource", target),
-          change_target_tags},
-         {"UntagResource", aws_json, writes, needs("application-autoscaling:UntagResource", target),
-          change_target_tags},
-         {"ListTagsForResource", aws_json, reads,
-          needs("application-autoscaling:ListTagsForResource", target), list_target_tags},
-         {"PutScalingPolicy", aws_json, writes,
-          needs("application-autoscaling:PutScalingPolicy", any_resource), put_scaling_policy},
-         {"DeleteScalingPolicy", aws_json, writes,
-          needs("application-autoscaling:DeleteScalingPolicy", any_resource), delete_scaling_policy},
-         {"DescribeScalableTargets", aws_json, reads,
-          needs("application-autoscaling:DescribeScalableTargets", any_resource), describe_scalable_targets},
-         {"DescribeScalingPolicies", aws_json, reads,
-          needs("application-autoscaling:DescribeScalingPolicies", any_resource),
+        {{writes, needs("application-autoscaling:RegisterScalableTarget", any_resource), register_target},
+         {writes, needs("application-autoscaling:DeregisterScalableTarget", any_resource), deregister_target},
+         {writes, needs("application-autoscaling:TagResource", target), tag_scalable_target},
+         {writes, needs("application-autoscaling:UntagResource", target), untag_scalable_target},
+         {reads, needs("application-autoscaling:ListTagsForResource", target), list_target_tags},
+         {writes, needs("application-autoscaling:PutScalingPolicy", any_resource), put_scaling_policy},
+         {writes, needs("application-autoscaling:DeleteScalingPolicy", any_resource), delete_scaling_policy},
+         {reads, needs("application-autoscaling:DescribeScalableTargets", any_resource),
+          describe_scalable_targets},
+         {reads, needs("application-autoscaling:DescribeScalingPolicies", any_resource),
           describe_scaling_policies}}};
 }
 

@@ -28,79 +28,85 @@ JsonObject with_math_errors(const std::function<JsonObject()>& step) {
 }
 
 /// Reads and evaluates the queries, and defers the response, which `then` builds. Throws MathError.
-JsonObject run_queries(Call& call, const std::vector<MetricQuery>& queries,
-                       JsonObject (*then)(Call&, const std::vector<MetricQuery>&, const QueryResults&)) {
-    if (call.number("StartTime") >= call.number("EndTime"))
+JsonObject run_queries(Call& call, const auto& in, const std::vector<MetricQuery>& queries, auto then) {
+    if (in.start_time.ms >= in.end_time.ms)
         throw_api_error("InvalidParameterValue",
                         "The parameter StartTime must be less than parameter EndTime.");
     evaluate_queries(queries, {}, {});
-    const TimeRange range{call.number("StartTime") / 1000,
-                          (std::min(call.number("EndTime"), call.now + 1) + 999) / 1000};
-    read_metrics(call.gateway, metric_region(call), queries, range, 0,
-                 [self = call.shared_from_this(), queries, range, then](const std::vector<Datapoints>& data) {
-                     self->gateway.run(self, [&](Call& again) {
-                         return with_math_errors(
-                             [&] { return then(again, queries, evaluate_queries(queries, data, range)); });
-                     });
-                 });
+    const TimeRange range{in.start_time.ms / 1000, (std::min(in.end_time.ms, call.now + 1) + 999) / 1000};
+    read_metrics(
+        call.gateway, metric_region(call), queries, range, 0,
+        [self = call.shared_from_this(), in, queries, range, then](const std::vector<Datapoints>& data) {
+            self->gateway.run(self, [&](Call& again) {
+                return with_math_errors(
+                    [&] { return again.encode(then(in, queries, evaluate_queries(queries, data, range))); });
+            });
+        });
     call.is_deferred = true;
     return {};
 }
 
-JsonObject statistics_response(Call& call, const std::vector<MetricQuery>& queries,
-                               const QueryResults& results) {
-    std::map<std::int64_t, JsonObject> by_time;
+aws::monitoring::GetMetricStatistics::Response
+statistics_response(const aws::monitoring::GetMetricStatistics& in, const std::vector<MetricQuery>& queries,
+                    const QueryResults& results) {
+    using aws::monitoring::Datapoint;
+    const std::map<std::string, aws::Member<double> Datapoint::*> statistics{
+        {"SampleCount", &Datapoint::sample_count},
+        {"Average", &Datapoint::average},
+        {"Sum", &Datapoint::sum},
+        {"Minimum", &Datapoint::minimum},
+        {"Maximum", &Datapoint::maximum}};
+    std::map<std::int64_t, Datapoint> by_time;
     for (std::size_t i = 0; i < queries.size(); ++i)
-        for (const auto& [at, value] : results[i][0].points) by_time[at][queries[i].statistic] = value;
-    const auto* known = metrics::find_metric(call.text("MetricName"));
-    JsonArray all;
+        for (const auto& [at, value] : results[i][0].points)
+            by_time[at].*statistics.at(queries[i].statistic) = value;
+    const auto* known = metrics::find_metric(in.metric_name);
+    std::vector<Datapoint> all;
     for (auto& [at, point] : by_time) {
-        point["Timestamp"] = call.time(at * 1000);
-        point["Unit"] = known ? base::name_of_enum(metrics::unit_words, known->unit) : "Count";
+        point.timestamp = at * 1000;
+        point.unit = known ? base::name_of_enum(metrics::unit_words, known->unit) : "Count";
         all.push_back(std::move(point));
     }
-    return {{"Label", call.text("MetricName")}, {"Datapoints", all}};
+    return {.label = in.metric_name, .datapoints = all};
 }
 
-JsonObject metric_statistics(Call& call) {
+JsonObject metric_statistics(Call& call, const aws::monitoring::GetMetricStatistics& in) {
     CloudWatchMetric metric;
     call.read(metric);
     std::vector<MetricQuery> queries;
-    for (const std::string& statistic : texts_at(call.in, "Statistics"))
-        queries.push_back(
-            {statistic, {}, {}, true, metric, statistic, static_cast<std::int32_t>(call.number("Period"))});
-    return with_math_errors([&] { return run_queries(call, queries, statistics_response); });
+    for (const std::string& statistic : in.statistics)
+        queries.push_back({statistic, {}, {}, true, metric, statistic, static_cast<std::int32_t>(in.period)});
+    return with_math_errors([&] { return run_queries(call, in, queries, statistics_response); });
 }
 
-JsonObject metric_data_response(Call& call, const std::vector<MetricQuery>& queries,
-                                const QueryResults& results) {
-    JsonArray all;
+aws::monitoring::GetMetricData::Response metric_data_response(const aws::monitoring::GetMetricData& in,
+                                                              const std::vector<MetricQuery>& queries,
+                                                              const QueryResults& results) {
+    std::vector<aws::monitoring::MetricDataResult> all;
     for (std::size_t i = 0; i < queries.size(); ++i) {
         if (!queries[i].returns_data) continue;
         for (const MetricSeries& series : results[i]) {
-            JsonArray times, values;
+            aws::monitoring::MetricDataResult result{
+                .id = queries[i].id, .label = series.label, .status_code = "Complete"};
+            auto& times = result.timestamps.edit();
+            auto& values = result.values.edit();
             for (const auto& [at, value] : series.points) {
-                times.push_back(call.time(at * 1000));
+                times.emplace_back(at * 1000);
                 values.push_back(value);
             }
-            if (call.text("ScanBy") != "TimestampAscending") {
+            if (*in.scan_by != "TimestampAscending") {
                 std::reverse(times.begin(), times.end());
                 std::reverse(values.begin(), values.end());
             }
-            all.push_back(JsonObject{{"Id", queries[i].id},
-                                     {"Label", series.label},
-                                     {"Timestamps", times},
-                                     {"Values", values},
-                                     {"StatusCode", "Complete"}});
+            all.push_back(std::move(result));
         }
     }
-    return {{"MetricDataResults", all}};
+    return {.metric_data_results = all};
 }
 
-JsonObject metric_data(Call& call) {
-    return with_math_errors([&] {
-        return run_queries(call, parse_queries(array_at(call.in, "MetricDataQueries")), metric_data_response);
-    });
+JsonObject metric_data(Call& call, const aws::monitoring::GetMetricData& in) {
+    return with_math_errors(
+        [&] { return run_queries(call, in, parse_queries(in.metric_data_queries), metric_data_response); });
 }
 
 CloudWatchMetric metric_of(const std::string& cluster, const api::Series& series) {
@@ -117,26 +123,26 @@ CloudWatchMetric metric_of(const std::string& cluster, const api::Series& series
     return metric;
 }
 
-JsonObject list_metrics(Call& call) {
+JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
     Call::ClusterRequests requests;
     std::vector<std::string> names;
     for (const Cluster* cluster : call.clusters())
         if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster->info.arn);
-            reconciler && call.text("Namespace", msk_namespace) == msk_namespace) {
+            reconciler && in.namespace_.value_or(msk_namespace) == msk_namespace) {
             requests.emplace_back(reconciler, api::ReadLatest{monitoring_level_of(*cluster)});
             names.push_back(cluster->info.name);
         }
     return call.send_command(
-        std::move(requests), [names](Call& again, const Call::ClusterResponses& responses) {
+        std::move(requests), [in, names](Call& again, const Call::ClusterResponses& responses) {
             JsonArray all;
             const auto offer = [&](const CloudWatchMetric& metric) {
-                const auto fits = [&](const Json& filter) {
-                    const std::string value = metric.dimension(text_at(filter.as_object(), "Name"));
-                    return !value.empty() && text_at(filter.as_object(), "Value", value) == value;
+                const auto fits = [&](const aws::monitoring::DimensionFilter& filter) {
+                    const std::string value = metric.dimension(*filter.name);
+                    return !value.empty() && filter.value.value_or(value) == value;
                 };
-                if (again.text("Namespace", metric.metric_namespace) == metric.metric_namespace &&
-                    again.text("MetricName", metric.name) == metric.name &&
-                    std::ranges::all_of(array_at(again.in, "Dimensions"), fits))
+                if (in.namespace_.value_or(metric.metric_namespace) == metric.metric_namespace &&
+                    in.metric_name.value_or(metric.name) == metric.name &&
+                    std::ranges::all_of(*in.dimensions, fits))
                     all.push_back(to_json(metric));
             };
             for (std::size_t i = 0; i < responses.size(); ++i)
@@ -155,17 +161,12 @@ JsonObject list_metrics(Call& call) {
 } // namespace
 
 Service cloudwatch_service() {
-    using enum Protocols;
     using enum Effect;
-    constexpr Protocols json_or_query = aws_json | aws_query; // Older SDKs use Query. CBOR counts as JSON.
-    Service service{
-        "monitoring",
-        "InvalidParameterValue",
-        {{"GetMetricStatistics", json_or_query, reads, needs("cloudwatch:GetMetricStatistics", any_resource),
-          metric_statistics},
-         {"GetMetricData", json_or_query, reads, needs("cloudwatch:GetMetricData", any_resource),
-          metric_data},
-         {"ListMetrics", json_or_query, reads, needs("cloudwatch:ListMetrics", any_resource), list_metrics}}};
+    Service service{"monitoring",
+                    "InvalidParameterValue",
+                    {{reads, needs("cloudwatch:GetMetricStatistics", any_resource), metric_statistics},
+                     {reads, needs("cloudwatch:GetMetricData", any_resource), metric_data},
+                     {reads, needs("cloudwatch:ListMetrics", any_resource), list_metrics}}};
     std::ranges::move(cloudwatch_alarm_operations(), std::back_inserter(service.operations));
     return service;
 }

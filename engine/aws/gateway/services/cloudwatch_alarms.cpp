@@ -4,6 +4,7 @@
 #include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cloudwatch/metric_source.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/resource_tags.h"
 #include "base/enum_names.h"
 #include "kafka/iam/cluster_access.h"
 #include "metrics/catalogue.h"
@@ -26,9 +27,8 @@ std::string alarm_arn(const Call& call, const std::string& name) {
     return call.arn("cloudwatch", "alarm:" + name);
 }
 
-void add_cloudwatch_tags(const Call& call, std::map<std::string, std::string>& tags) {
-    for (const Json& tag : array_at(call.in, "Tags"))
-        tags[text_at(tag.as_object(), "Key")] = text_at(tag.as_object(), "Value");
+void add_cloudwatch_tags(ResourceTags& tags, const std::vector<aws::monitoring::Tag>& added) {
+    for (const auto& tag : added) tags[*tag.key] = *tag.value;
     if (tags.size() > 50) throw_api_error("InvalidParameterValue", "A resource can have at most 50 tags.");
 }
 
@@ -41,24 +41,25 @@ void remove_cluster_copy(const Call& call, const MetricAlarm& alarm, Call::Clust
 
 /// A cluster's own alarms appear in the window and notify the user. Adds the request for such a copy, if the
 /// cluster can evaluate the rule. Returns whether it can.
-bool add_cluster_copy(const Call& call, const AlarmRule& rule, Call::ClusterRequests& requests) {
+bool add_cluster_copy(const Call& call, const aws::monitoring::PutMetricAlarm& in, const AlarmRule& rule,
+                      Call::ClusterRequests& requests) {
     const MetricQuery& query = rule.queries[0];
     const ClusterMetric source = find_cluster_metric(call.gateway, call.region, query.metric);
     const auto statistic = base::parse_enum<api::Statistic>(metrics::statistic_words, query.statistic);
-    if (!call.in.contains("MetricName") || !source.reconciler || source.partition >= 0 || !statistic ||
+    if (!in.metric_name.is_set() || !source.reconciler || source.partition >= 0 || !statistic ||
         rule.datapoints_to_alarm != rule.periods || rule.missing_data == AlarmRule::MissingData::breaching)
         return false;
     const bool sums = statistic == api::Statistic::sum;
     requests.emplace_back(
         source.reconciler,
-        api::SetAlarm{{call.text("AlarmName"), source.what, sums ? api::Statistic::average : *statistic,
+        api::SetAlarm{{in.alarm_name, source.what, sums ? api::Statistic::average : *statistic,
                        rule.comparison, rule.threshold / (sums ? std::max(1, rule.period_s / 60) : 1),
                        rule.period_s, rule.periods},
                       {}});
     return true;
 }
 
-JsonObject put_alarm(Call& call) {
+JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     MetricAlarm alarm;
     JsonObject definition = call.in;
     definition.erase("Tags");
@@ -72,7 +73,7 @@ JsonObject put_alarm(Call& call) {
     } else if (call.store().cloudwatch.alarms.size() >= max_alarms_or_dashboards) {
         throw_api_error("LimitExceeded", "An account can have at most 5,000 alarms.");
     } else {
-        add_cloudwatch_tags(call, alarm.tags);
+        add_cloudwatch_tags(alarm.tags, *in.tags);
     }
     std::vector<std::string> notes;
     alarm.has_no_copy = true;
@@ -81,7 +82,7 @@ JsonObject put_alarm(Call& call) {
         for (const MetricQuery& query : rule.queries)
             if (query.expression.empty())
                 notes.push_back(find_cluster_metric(call.gateway, call.region, query.metric).problem);
-        alarm.has_no_copy = !add_cluster_copy(call, rule, requests);
+        alarm.has_no_copy = !add_cluster_copy(call, in, rule, requests);
     } catch (const MathError& error) {
         if (!error.is_unsupported) throw_api_error("ValidationError", error.message);
         notes.push_back(error.message);
@@ -107,18 +108,18 @@ bool has_action_with_prefix(const MetricAlarm& alarm, const std::string& prefix)
     return prefix.empty();
 }
 
-JsonObject describe_alarms(Call& call) {
-    const auto allows = [&](const char* list, const std::string& value) {
-        return array_at(call.in, list).empty() || std::ranges::count(texts_at(call.in, list), value) > 0;
+JsonObject describe_alarms(Call& call, const aws::monitoring::DescribeAlarms& in) {
+    const auto allows = [](const std::vector<std::string>& list, const std::string& value) {
+        return list.empty() || std::ranges::count(list, value) > 0;
     };
     std::map<std::string, JsonObject> by_arn;
     for (const auto& [key, alarm] : call.store().cloudwatch.alarms) {
         const CloudWatchMonitor::AlarmStatus status = call.gateway.cloudwatch().status(alarm.arn);
-        const std::string_view state = base::name_of_enum(metrics::state_words, status.verdict.state);
+        const std::string state(base::name_of_enum(metrics::state_words, status.verdict.state));
         if (!(call.by_owner || iam::region_of(alarm.arn) == call.region) ||
-            !alarm.name.starts_with(call.text("AlarmNamePrefix")) || !allows("AlarmNames", alarm.name) ||
-            !allows("AlarmTypes", "MetricAlarm") || call.text("StateValue", state) != state ||
-            !has_action_with_prefix(alarm, call.text("ActionPrefix")))
+            !alarm.name.starts_with(*in.alarm_name_prefix) || !allows(*in.alarm_names, alarm.name) ||
+            !allows(*in.alarm_types, "MetricAlarm") || in.state_value.value_or(state) != state ||
+            !has_action_with_prefix(alarm, *in.action_prefix))
             continue;
         JsonObject& shown = by_arn[alarm.arn] = to_json(alarm);
         shown.erase("riparium");
@@ -128,17 +129,17 @@ JsonObject describe_alarms(Call& call) {
     }
     JsonArray all;
     for (auto& [arn, shown] : by_arn) all.push_back(std::move(shown));
-    call.in["MaxResults"] = call.number("MaxRecords", 100);
+    call.in["MaxResults"] = in.max_records.value_or(100);
     return call.page("MetricAlarms", all);
 }
 
-JsonObject delete_alarms(Call& call) {
+JsonObject delete_alarms(Call& call, const aws::monitoring::DeleteAlarms& in) {
     Call::ClusterRequests requests;
-    for (const std::string& name : texts_at(call.in, "AlarmNames"))
+    for (const std::string& name : in.alarm_names)
         if (const MetricAlarm* alarm = find_alarm(call, alarm_arn(call, name)))
             remove_cluster_copy(call, *alarm, requests);
-    return call.send_command(std::move(requests), [](Call& again, const Call::ClusterResponses&) {
-        for (const std::string& name : texts_at(again.in, "AlarmNames")) {
+    return call.send_command(std::move(requests), [in](Call& again, const Call::ClusterResponses&) {
+        for (const std::string& name : in.alarm_names) {
             const std::string arn = alarm_arn(again, name);
             std::erase_if(again.store().cloudwatch.alarms,
                           [&](const auto& entry) { return entry.second.arn == arn; });
@@ -148,15 +149,13 @@ JsonObject delete_alarms(Call& call) {
     });
 }
 
-JsonObject set_alarm_state(Call& call) {
-    const MetricAlarm* alarm = find_alarm(call, alarm_arn(call, call.text("AlarmName")));
+void set_alarm_state(Call& call, const aws::monitoring::SetAlarmState& in) {
+    const MetricAlarm* alarm = find_alarm(call, alarm_arn(call, in.alarm_name));
     if (!alarm)
-        throw ApiError{
-            404, "ResourceNotFound", fmt::format("There is no alarm {}.", call.text("AlarmName")), {}};
+        throw ApiError{404, "ResourceNotFound", fmt::format("There is no alarm {}.", in.alarm_name), {}};
     call.gateway.cloudwatch().set_state(
-        *alarm, {base::parse_enum<api::AlarmState>(metrics::state_words, call.text("StateValue")).value(),
-                 call.text("StateReason")});
-    return {};
+        *alarm,
+        {base::parse_enum<api::AlarmState>(metrics::state_words, in.state_value).value(), in.state_reason});
 }
 
 // ---- dashboards
@@ -165,50 +164,47 @@ std::string dashboard_arn(std::string_view name) {
     return fmt::format("arn:aws:cloudwatch::{}:dashboard/{}", iam::account_id, name);
 }
 
-JsonObject put_dashboard(Call& call) {
-    const auto body = base::parse_object(call.text("DashboardBody"));
+aws::monitoring::PutDashboard::Response put_dashboard(Call& call, const aws::monitoring::PutDashboard& in) {
+    const auto body = base::parse_object(in.dashboard_body);
     if (!body || !body->contains("widgets") || !body->at("widgets").is_array())
         throw_api_error("InvalidParameterInput",
                         "DashboardBody must be a JSON object with the array \"widgets\".");
     auto& all = call.store().cloudwatch.dashboards;
-    const auto [entry, is_new] = all.try_emplace(call.text("DashboardName"));
+    const auto [entry, is_new] = all.try_emplace(in.dashboard_name);
     if (all.size() > max_alarms_or_dashboards)
         throw_api_error("LimitExceeded", "An account can have at most 5,000 dashboards.");
-    if (is_new) add_cloudwatch_tags(call, entry->second.tags);
-    entry->second.body = call.text("DashboardBody");
+    if (is_new) add_cloudwatch_tags(entry->second.tags, *in.tags);
+    entry->second.body = in.dashboard_body;
     entry->second.modified = call.now;
-    return {{"DashboardValidationMessages", JsonArray()}};
+    return {std::vector<aws::monitoring::DashboardValidationMessage>()};
 }
 
-JsonObject get_dashboard(Call& call) {
-    const std::string name = call.text("DashboardName");
+aws::monitoring::GetDashboard::Response get_dashboard(Call& call, const aws::monitoring::GetDashboard& in) {
+    const std::string& name = in.dashboard_name;
     const CloudWatchDashboard* found = find_in(call.store().cloudwatch.dashboards, name);
     if (!found)
         throw ApiError{404, "ResourceNotFound", fmt::format("Dashboard {} does not exist.", name), {}};
-    return {{"DashboardName", name}, {"DashboardArn", dashboard_arn(name)}, {"DashboardBody", found->body}};
+    return {.dashboard_arn = dashboard_arn(name), .dashboard_body = found->body, .dashboard_name = name};
 }
 
-JsonObject list_dashboards(Call& call) {
-    JsonArray all;
+JsonObject list_dashboards(Call& call, const aws::monitoring::ListDashboards& in) {
+    std::vector<aws::monitoring::DashboardEntry> all;
     for (const auto& [name, dashboard] : call.store().cloudwatch.dashboards)
-        if (name.starts_with(call.text("DashboardNamePrefix")))
-            all.push_back(JsonObject{{"DashboardName", name},
-                                     {"DashboardArn", dashboard_arn(name)},
-                                     {"LastModified", call.time(dashboard.modified)},
-                                     {"Size", dashboard.body.size()}});
-    return call.page("DashboardEntries", all);
+        if (name.starts_with(*in.dashboard_name_prefix))
+            all.push_back({.dashboard_name = name,
+                           .dashboard_arn = dashboard_arn(name),
+                           .last_modified = dashboard.modified,
+                           .size = std::ssize(dashboard.body)});
+    return call.page(aws::monitoring::ListDashboards::Response{.dashboard_entries = all});
 }
 
-JsonObject delete_dashboards(Call& call) {
-    for (const std::string& name : texts_at(call.in, "DashboardNames"))
-        call.store().cloudwatch.dashboards.erase(name);
-    return {};
+void delete_dashboards(Call& call, const aws::monitoring::DeleteDashboards& in) {
+    for (const std::string& name : in.dashboard_names) call.store().cloudwatch.dashboards.erase(name);
 }
 
 // ---- tags
 
-std::map<std::string, std::string>& cloudwatch_tags(const Call& call) {
-    const std::string arn = call.text("ResourceARN");
+ResourceTags& cloudwatch_tags(const Call& call, const std::string& arn) {
     if (MetricAlarm* alarm = find_alarm(call, arn)) return alarm->tags;
     for (auto& [name, dashboard] : call.store().cloudwatch.dashboards)
         if (dashboard_arn(name) == arn) return dashboard.tags;
@@ -216,49 +212,39 @@ std::map<std::string, std::string>& cloudwatch_tags(const Call& call) {
         404, "ResourceNotFoundException", fmt::format("There is no alarm or dashboard {}.", arn), {}};
 }
 
-JsonObject list_cloudwatch_tags(Call& call) {
-    JsonArray all;
-    for (const auto& [key, value] : cloudwatch_tags(call))
-        all.push_back(JsonObject{{"Key", key}, {"Value", value}});
-    return {{"Tags", all}};
+aws::monitoring::ListTagsForResource::Response
+list_cloudwatch_tags(Call& call, const aws::monitoring::ListTagsForResource& in) {
+    return {.tags = resource_tag_list<aws::monitoring::Tag>(cloudwatch_tags(call, in.resource_arn))};
 }
 
-JsonObject tag_cloudwatch_resource(Call& call) {
-    add_cloudwatch_tags(call, cloudwatch_tags(call));
-    return {};
+void tag_cloudwatch_resource(Call& call, const aws::monitoring::TagResource& in) {
+    add_cloudwatch_tags(cloudwatch_tags(call, in.resource_arn), in.tags);
 }
 
-JsonObject untag_cloudwatch_resource(Call& call) {
-    auto& tags = cloudwatch_tags(call);
-    for (const std::string& key : texts_at(call.in, "TagKeys")) tags.erase(key);
-    return {};
+void untag_cloudwatch_resource(Call& call, const aws::monitoring::UntagResource& in) {
+    remove_resource_tags(cloudwatch_tags(call, in.resource_arn), in.tag_keys);
 }
 
 } // namespace
 
 std::vector<Operation> cloudwatch_alarm_operations() {
     using enum Effect;
-    constexpr Protocols both = Protocols::aws_json | Protocols::aws_query;
     constexpr Resource alarm{Resource::Type::alarm, "AlarmName"},
         each_alarm{Resource::Type::alarm, "AlarmNames"},
         dashboard{Resource::Type::dashboard, "DashboardName"},
         each_dashboard{Resource::Type::dashboard, "DashboardNames"},
         tagged{Resource::Type::arn, "ResourceARN"};
-    return {
-        {"PutMetricAlarm", both, writes, needs("cloudwatch:PutMetricAlarm", alarm), put_alarm},
-        {"DescribeAlarms", both, reads, needs("cloudwatch:DescribeAlarms", any_resource), describe_alarms},
-        {"DeleteAlarms", both, writes, needs("cloudwatch:DeleteAlarms", each_alarm), delete_alarms},
-        {"SetAlarmState", both, writes, needs("cloudwatch:SetAlarmState", alarm), set_alarm_state},
-        {"PutDashboard", both, writes, needs("cloudwatch:PutDashboard", dashboard), put_dashboard},
-        {"GetDashboard", both, reads, needs("cloudwatch:GetDashboard", dashboard), get_dashboard},
-        {"ListDashboards", both, reads, needs("cloudwatch:ListDashboards", any_resource), list_dashboards},
-        {"DeleteDashboards", both, writes, needs("cloudwatch:DeleteDashboards", each_dashboard),
-         delete_dashboards},
-        {"ListTagsForResource", both, reads, needs("cloudwatch:ListTagsForResource", tagged),
-         list_cloudwatch_tags},
-        {"TagResource", both, writes, needs("cloudwatch:TagResource", tagged), tag_cloudwatch_resource},
-        {"UntagResource", both, writes, needs("cloudwatch:UntagResource", tagged),
-         untag_cloudwatch_resource}};
+    return {{writes, needs("cloudwatch:PutMetricAlarm", alarm), put_alarm},
+            {reads, needs("cloudwatch:DescribeAlarms", any_resource), describe_alarms},
+            {writes, needs("cloudwatch:DeleteAlarms", each_alarm), delete_alarms},
+            {writes, needs("cloudwatch:SetAlarmState", alarm), set_alarm_state},
+            {writes, needs("cloudwatch:PutDashboard", dashboard), put_dashboard},
+            {reads, needs("cloudwatch:GetDashboard", dashboard), get_dashboard},
+            {reads, needs("cloudwatch:ListDashboards", any_resource), list_dashboards},
+            {writes, needs("cloudwatch:DeleteDashboards", each_dashboard), delete_dashboards},
+            {reads, needs("cloudwatch:ListTagsForResource", tagged), list_cloudwatch_tags},
+            {writes, needs("cloudwatch:TagResource", tagged), tag_cloudwatch_resource},
+            {writes, needs("cloudwatch:UntagResource", tagged), untag_cloudwatch_resource}};
 }
 
 } // namespace gateway

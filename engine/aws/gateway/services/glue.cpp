@@ -22,28 +22,25 @@ std::size_t count_in_region(const Call& call, const Map& resources) {
         std::ranges::count_if(resources, [&](const auto& it) { return it.first.starts_with(prefix); }));
 }
 
-JsonObject registry_names(const std::string& arn) {
-    return {{"RegistryName", glue_name(arn)}, {"RegistryArn", arn}};
-}
-
-JsonObject schema_names(const std::string& arn) {
-    return {{"RegistryName", glue_name(glue_registry_of(arn))},
-            {"SchemaName", glue_name(arn)},
-            {"SchemaArn", arn}};
-}
-
 /// Adds the members that the Get and List operations share. Glue's times are strings.
-JsonObject with_attributes(JsonObject out, const GlueResource& resource, std::string_view status_member) {
-    if (!resource.description.empty()) out["Description"] = resource.description;
-    out[status_member] = "AVAILABLE";
-    out["CreatedTime"] = iam::iso_time(resource.created);
-    out["UpdatedTime"] = iam::iso_time(resource.updated);
+template <class Out>
+Out with_attributes(Out out, const GlueResource& resource) {
+    if (!resource.description.empty()) out.description = resource.description;
+    out.created_time = iam::iso_time(resource.created);
+    out.updated_time = iam::iso_time(resource.updated);
     return out;
 }
 
-GlueResource new_resource(const Call& call, const std::string& arn) {
-    GlueResource resource{arn, call.text("Description"), call.now, call.now, {}};
-    add_resource_tags(call, resource.tags);
+template <class Out>
+Out describe_registry(const GlueResource& registry) {
+    const Out out{
+        .registry_name = glue_name(registry.arn), .registry_arn = registry.arn, .status = "AVAILABLE"};
+    return with_attributes(out, registry);
+}
+
+GlueResource new_resource(const Call& call, const auto& in, const std::string& arn) {
+    GlueResource resource{arn, *in.description, call.now, call.now, {}};
+    add_resource_tags(call, resource.tags, *in.tags);
     return resource;
 }
 
@@ -53,170 +50,174 @@ void add_registry(const Call& call, const GlueResource& registry) {
     call.store().glue.registries[registry.arn] = registry;
 }
 
-JsonObject create_registry(Call& call) {
-    const std::string arn = registry_arn(call);
+aws::glue::CreateRegistry::Response create_registry(Call& call, const aws::glue::CreateRegistry& in) {
+    const std::string arn = registry_arn(call, {.registry_name = in.registry_name});
     if (call.store().glue.find(arn))
         throw_api_error("AlreadyExistsException", "Registry already exists. RegistryName: " + glue_name(arn));
-    add_registry(call, new_resource(call, arn));
-    JsonObject out = registry_names(arn);
-    base::merge(out, only(call.in, {"Description", "Tags"}));
-    return out;
+    add_registry(call, new_resource(call, in, arn));
+    return {
+        .registry_arn = arn, .registry_name = glue_name(arn), .description = in.description, .tags = in.tags};
 }
 
-JsonObject get_registry(Call& call) {
-    const GlueResource& registry = registry_of(call);
-    return with_attributes(registry_names(registry.arn), registry, "Status");
+aws::glue::GetRegistry::Response get_registry(Call& call, const aws::glue::GetRegistry& in) {
+    return describe_registry<aws::glue::GetRegistry::Response>(registry_of(call, in.registry_id));
 }
 
-JsonObject update_registry(Call& call) {
-    GlueResource& registry = registry_of(call);
-    registry.description = call.text("Description");
+aws::glue::UpdateRegistry::Response update_registry(Call& call, const aws::glue::UpdateRegistry& in) {
+    GlueResource& registry = registry_of(call, in.registry_id);
+    registry.description = in.description;
     registry.updated = call.now;
-    return registry_names(registry.arn);
+    return {.registry_name = glue_name(registry.arn), .registry_arn = registry.arn};
 }
 
-JsonObject delete_registry(Call& call) {
-    const std::string arn = registry_of(call).arn, prefix = glue_schema_prefix(arn);
+aws::glue::DeleteRegistry::Response delete_registry(Call& call, const aws::glue::DeleteRegistry& in) {
+    const std::string arn = registry_of(call, in.registry_id).arn, prefix = glue_schema_prefix(arn);
     std::erase_if(call.store().glue.schemas, [&](const auto& it) { return it.first.starts_with(prefix); });
     call.store().glue.registries.erase(arn);
-    JsonObject out = registry_names(arn);
-    out["Status"] = "DELETING";
-    return out;
+    return {.registry_name = glue_name(arn), .registry_arn = arn, .status = "DELETING"};
 }
 
-JsonObject list_registries(Call& call) {
-    JsonArray all;
+JsonObject list_registries(Call& call, const aws::glue::ListRegistries&) {
+    std::vector<aws::glue::RegistryListItem> all;
     for (const auto& [arn, registry] : call.store().glue.registries)
         if (arn.starts_with(call.arn("glue", "")))
-            all.push_back(with_attributes(registry_names(arn), registry, "Status"));
-    return page(call, "Registries", all);
+            all.push_back(describe_registry<aws::glue::RegistryListItem>(registry));
+    return page(call, aws::glue::ListRegistries::Response{.registries = all});
 }
 
-JsonObject describe_schema(const GlueSchema& schema) {
-    JsonObject out = schema_names(schema.arn);
-    base::merge(out, {{"RegistryArn", glue_registry_of(schema.arn)},
-                      {"DataFormat", base::enum_name(schema.format)},
-                      {"Compatibility", base::enum_name(schema.compatibility)},
-                      {"NextSchemaVersion", schema.next_version},
-                      {"SchemaStatus", "AVAILABLE"}});
-    if (!schema.versions.empty())
-        base::merge(
-            out, {{"SchemaCheckpoint", schema.checkpoint}, {"LatestSchemaVersion", schema.latest_version()}});
+template <class Out>
+Out schema_summary(const std::string& arn) {
+    return {.registry_name = glue_name(glue_registry_of(arn)),
+            .schema_name = glue_name(arn),
+            .schema_arn = arn,
+            .schema_status = "AVAILABLE"};
+}
+
+template <class Out>
+Out describe_schema(const GlueSchema& schema) {
+    Out out = schema_summary<Out>(schema.arn);
+    out.registry_arn = glue_registry_of(schema.arn);
+    out.data_format = base::enum_name(schema.format);
+    out.compatibility = base::enum_name(schema.compatibility);
+    out.next_schema_version = schema.next_version;
+    if (schema.versions.empty()) return out;
+    out.schema_checkpoint = schema.checkpoint;
+    out.latest_schema_version = schema.latest_version();
     return out;
 }
 
-JsonObject create_schema(Call& call) {
+aws::glue::CreateSchema::Response create_schema(Call& call, const aws::glue::CreateSchema& in) {
     GlueStore& store = call.store().glue;
-    const std::string registry = registry_arn(call), arn = schema_arn(call);
+    const std::string registry = registry_arn(call, *in.registry_id),
+                      arn = glue_schema_prefix(registry) + in.schema_name;
     if (registry == call.arn("glue", fmt::format("registry/{}", default_registry)) && !store.find(registry))
         add_registry(call, {.arn = registry, .created = call.now, .updated = call.now});
-    registry_of(call);
+    registry_of(call, *in.registry_id);
     if (store.find(arn))
         throw_api_error("AlreadyExistsException", "Schema already exists. SchemaName: " + glue_name(arn));
     if (count_in_region(call, store.schemas) >= max_versions) throw_quota_exceeded("schemas");
-    GlueSchema& schema = store.schemas[arn] = GlueSchema{new_resource(call, arn)};
+    GlueSchema& schema = store.schemas[arn] = GlueSchema{new_resource(call, in, arn)};
     call.read("DataFormat", schema.format);
     call.read("Compatibility", schema.compatibility);
-    JsonObject out = only(call.in, {"Description", "Tags"});
-    if (call.in.contains("SchemaDefinition")) {
-        const GlueVersion& version = register_definition(call, schema);
-        base::merge(out, {{"SchemaVersionId", version.id}, {"SchemaVersionStatus", version.status()}});
-    }
-    base::merge(out, describe_schema(schema));
+    if (in.schema_definition.is_set()) register_definition(call, {.schema_arn = arn}, *in.schema_definition);
+    auto out = describe_schema<aws::glue::CreateSchema::Response>(schema);
+    out.description = in.description;
+    out.tags = in.tags;
+    if (schema.versions.empty()) return out;
+    out.schema_version_id = schema.versions[0].id;
+    out.schema_version_status = schema.versions[0].status();
     return out;
 }
 
-JsonObject get_schema(Call& call) {
-    const GlueSchema& schema = schema_of(call);
-    return with_attributes(describe_schema(schema), schema, "SchemaStatus");
+aws::glue::GetSchema::Response get_schema(Call& call, const aws::glue::GetSchema& in) {
+    const GlueSchema& schema = schema_of(call, in.schema_id);
+    return with_attributes(describe_schema<aws::glue::GetSchema::Response>(schema), schema);
 }
 
-JsonObject update_schema(Call& call) {
-    GlueSchema& schema = schema_of(call);
-    if (call.in.size() == 1)
+aws::glue::UpdateSchema::Response update_schema(Call& call, const aws::glue::UpdateSchema& in) {
+    GlueSchema& schema = schema_of(call, in.schema_id);
+    const bool moves_checkpoint = in.schema_version_number.is_set() || in.compatibility.is_set();
+    if (!moves_checkpoint && !in.description.is_set())
         throw_invalid_input(
             "At least one of Compatibility, Description or SchemaVersionNumber has to be provided.");
-    if (call.in.contains("SchemaVersionNumber") || call.in.contains("Compatibility")) {
-        const GlueVersion& checkpoint = *version_of(call).version;
+    if (moves_checkpoint) {
+        const GlueVersion& checkpoint =
+            *version_of(call, {in.schema_id, {}, in.schema_version_number}).version;
         if (checkpoint.failed)
             throw_invalid_input("The checkpoint must be a version with the status AVAILABLE.");
         schema.checkpoint = checkpoint.number;
     }
     call.read("Compatibility", schema.compatibility);
-    call.read("Description", schema.description);
+    if (in.description.is_set()) schema.description = *in.description;
     schema.updated = call.now;
-    return schema_names(schema.arn);
+    return {.schema_arn = schema.arn,
+            .schema_name = glue_name(schema.arn),
+            .registry_name = glue_name(glue_registry_of(schema.arn))};
 }
 
-JsonObject delete_schema(Call& call) {
-    const std::string arn = schema_of(call).arn;
+aws::glue::DeleteSchema::Response delete_schema(Call& call, const aws::glue::DeleteSchema& in) {
+    const std::string arn = schema_of(call, in.schema_id).arn;
     call.store().glue.schemas.erase(arn);
-    return {{"SchemaArn", arn}, {"SchemaName", glue_name(arn)}, {"Status", "DELETING"}};
+    return {.schema_arn = arn, .schema_name = glue_name(arn), .status = "DELETING"};
 }
 
-JsonObject list_schemas(Call& call) {
-    const std::string prefix = object_at(call.in, "RegistryId").empty()
+JsonObject list_schemas(Call& call, const aws::glue::ListSchemas& in) {
+    const std::string prefix = *in.registry_id == aws::glue::RegistryId()
                                    ? call.arn("glue", "")
-                                   : glue_schema_prefix(registry_of(call).arn);
+                                   : glue_schema_prefix(registry_of(call, *in.registry_id).arn);
     // Only the schemas of the page are described, because there can be 10,000.
     JsonArray arns;
     for (const auto& entry : call.store().glue.schemas)
         if (entry.first.starts_with(prefix)) arns.emplace_back(entry.first);
     JsonObject out = page(call, "Schemas", arns);
     for (Json& item : make_array_at(out, "Schemas")) {
-        const std::string arn(item.as_string());
-        item = with_attributes(schema_names(arn), call.store().glue.schemas.at(arn), "SchemaStatus");
+        const GlueSchema& schema = call.store().glue.schemas.at(std::string(item.as_string()));
+        item = call.encode(with_attributes(schema_summary<aws::glue::SchemaListItem>(schema.arn), schema));
     }
     return out;
 }
 
-ResourceTags& stored_tags(const Call& call) {
-    const std::string arn = call.text("ResourceArn");
+ResourceTags& stored_tags(const Call& call, const std::string& arn) {
     GlueResource* resource = call.store().glue.find(arn);
     if (resource && arn.starts_with(call.arn("glue", ""))) return resource->tags;
     throw_entity_not_found("Resource is not found. ResourceArn: " + arn);
 }
 
-JsonObject get_tags(Call& call) {
-    return {{"Tags", to_json(stored_tags(call))}};
+aws::glue::GetTags::Response get_tags(Call& call, const aws::glue::GetTags& in) {
+    return {.tags = stored_tags(call, in.resource_arn)};
 }
 
-JsonObject add_tags(Call& call) {
-    add_resource_tags(call, stored_tags(call), "TagsToAdd");
-    return {};
+void add_tags(Call& call, const aws::glue::TagResource& in) {
+    add_resource_tags(call, stored_tags(call, in.resource_arn), in.tags_to_add);
 }
 
-JsonObject remove_tags(Call& call) {
-    remove_resource_tags(call, stored_tags(call), "TagsToRemove");
-    return {};
+void remove_tags(Call& call, const aws::glue::UntagResource& in) {
+    remove_resource_tags(stored_tags(call, in.resource_arn), in.tags_to_remove);
 }
 
 } // namespace
 } // namespace glue
 
 Service glue_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource registry{Resource::Type::glue_registry, "RegistryId"},
         new_registry{Resource::Type::glue_registry, "RegistryName"},
         schema{Resource::Type::glue_schema, "SchemaId"},
         new_schema{Resource::Type::glue_schema, "SchemaName"}, tagged{Resource::Type::arn, "ResourceArn"};
     std::vector<Operation> operations{
-        {"CreateRegistry", aws_json, writes, needs("glue:CreateRegistry", new_registry),
-         glue::create_registry},
-        {"GetRegistry", aws_json, reads, needs("glue:GetRegistry", registry), glue::get_registry},
-        {"UpdateRegistry", aws_json, writes, needs("glue:UpdateRegistry", registry), glue::update_registry},
-        {"DeleteRegistry", aws_json, writes, needs("glue:DeleteRegistry", registry), glue::delete_registry},
-        {"ListRegistries", aws_json, reads, needs("glue:ListRegistries", any_resource),
-         glue::list_registries},
-        {"CreateSchema", aws_json, writes, needs("glue:CreateSchema", new_schema), glue::create_schema},
-        {"GetSchema", aws_json, reads, needs("glue:GetSchema", schema), glue::get_schema},
-        {"UpdateSchema", aws_json, writes, needs("glue:UpdateSchema", schema), glue::update_schema},
-        {"DeleteSchema", aws_json, writes, needs("glue:DeleteSchema", schema), glue::delete_schema},
-        {"ListSchemas", aws_json, reads, needs("glue:ListSchemas", registry), glue::list_schemas},
-        {"GetTags", aws_json, reads, needs("glue:GetTags", tagged), glue::get_tags},
-        {"TagResource", aws_json, writes, needs("glue:TagResource", tagged), glue::add_tags},
-        {"UntagResource", aws_json, writes, needs("glue:UntagResource", tagged), glue::remove_tags}};
+        {writes, needs("glue:CreateRegistry", new_registry), glue::create_registry},
+        {reads, needs("glue:GetRegistry", registry), glue::get_registry},
+        {writes, needs("glue:UpdateRegistry", registry), glue::update_registry},
+        {writes, needs("glue:DeleteRegistry", registry), glue::delete_registry},
+        {reads, needs("glue:ListRegistries", any_resource), glue::list_registries},
+        {writes, needs("glue:CreateSchema", new_schema), glue::create_schema},
+        {reads, needs("glue:GetSchema", schema), glue::get_schema},
+        {writes, needs("glue:UpdateSchema", schema), glue::update_schema},
+        {writes, needs("glue:DeleteSchema", schema), glue::delete_schema},
+        {reads, needs("glue:ListSchemas", registry), glue::list_schemas},
+        {reads, needs("glue:GetTags", tagged), glue::get_tags},
+        {writes, needs("glue:TagResource", tagged), glue::add_tags},
+        {writes, needs("glue:UntagResource", tagged), glue::remove_tags}};
     std::ranges::move(glue_version_operations(), std::back_inserter(operations));
     return {"glue", "InvalidInputException", std::move(operations)};
 }

@@ -2,24 +2,39 @@
 #pragma once
 
 #include "aws/gateway/service.h"
-#include "aws/gateway/store/iam_store.h"
+#include "aws/gateway/services/resource_tags.h"
+#include "aws/types/iam.h"
 #include "kafka/iam/policy.h"
 
 namespace gateway {
 
 [[noreturn]] void throw_no_such_entity(std::string_view what, std::string_view name);
-/// Returns the role that the input names, or else the user. Throws if it does not exist.
-IamIdentity& iam_identity_of(const Call& call);
-/// Returns the text of a parameter. Throws if it is not a valid policy.
-std::string checked_iam_policy(const Call& call, const char* parameter, iam::Policy::Kind kind);
+/// These throw if the user or role does not exist.
+IamIdentity& iam_user_of(const Call& call, const std::string& name);
+IamIdentity& iam_role_of(const Call& call, const std::string& name);
+/// Returns the role or the user that a request names.
+IamIdentity& iam_identity_of(const Call& call, const auto& in) {
+    if constexpr (requires { in.role_name; })
+        return iam_role_of(call, in.role_name);
+    else
+        return iam_user_of(call, in.user_name);
+}
+/// Throws if `document` is not a valid policy.
+iam::Policy check_iam_policy(const std::string& document, iam::Policy::Kind kind);
 
-/// Gives a new entity its ID and creation time, and the input's path, description and tags.
-void init_iam_entity(const Call& call, IamEntity& entity, std::string_view id_prefix);
-/// Returns the members that all entities have. `kind` is "User", "Role", "Policy" or "InstanceProfile".
-JsonObject iam_entity_json(const Call& call, const std::string& kind, const std::string& name,
-                           const IamEntity& entity);
-/// The response of a List operation, which is never truncated.
-JsonObject iam_list(std::string_view name, JsonArray items);
+/// Gives a new entity its ID and creation time, and the request's path and tags.
+void init_iam_entity(const Call& call, const auto& in, IamEntity& entity, std::string_view id_prefix) {
+    entity.id = std::string(id_prefix) + random_id(17);
+    entity.created = call.now;
+    entity.path = in.path.value_or("/");
+    add_resource_tags(call, entity.tags, resource_tag_map(*in.tags));
+}
+/// Sets the members that a User, Role, Policy and InstanceProfile have in common.
+void describe_iam_entity(const IamEntity& entity, auto& out) {
+    out.path = entity.path;
+    out.create_date = entity.created;
+    if (!entity.tags.empty()) out.tags = resource_tag_list<aws::iam::Tag>(entity.tags);
+}
 
 /// Converts a policy's ARN to its form in IamIdentity::attached_policies. Throws if the policy does not
 /// exist.

@@ -18,10 +18,6 @@ std::string policy_name_in(const std::string& arn_or_name) {
     return arn_or_name.substr(arn_or_name.rfind('/') + 1);
 }
 
-std::string requested_policy(const Call& call) {
-    return policy_reference(call, call.text("PolicyArn"));
-}
-
 /// Returns the account's policy, or an AWS managed policy in the same form.
 ManagedPolicy referenced_policy(const Call& call, const std::string& reference) {
     if (!is_aws_policy(reference)) return call.store().iam.policy_details.at(reference);
@@ -33,187 +29,191 @@ ManagedPolicy referenced_policy(const Call& call, const std::string& reference) 
     return policy;
 }
 
-/// The policy that a call changes. Its name is the last part of PolicyArn.
-ManagedPolicy& changeable_policy(const Call& call) {
-    const std::string reference = requested_policy(call);
+ManagedPolicy& changeable_policy(const Call& call, const std::string& arn) {
+    const std::string reference = policy_reference(call, arn);
     if (is_aws_policy(reference))
         throw ApiError{
             403, "AccessDenied", "An AWS managed policy cannot be changed. Create your own policy.", {}};
     return call.store().iam.policy_details.at(reference);
 }
 
-/// Lists the users or the roles that have the policy attached, or as their permissions boundary.
-JsonArray policy_holders(const Call& call, const std::string& kind, const std::string& reference,
-                         bool as_boundary = false) {
-    JsonArray holders;
-    for (const auto& [name, identity] : kind == "Role" ? call.store().iam.roles : call.store().iam.users)
-        if (as_boundary ? identity.permissions_boundary == reference
-                        : std::ranges::count(identity.attached_policies, reference) > 0)
-            holders.push_back(JsonObject{{kind + "Name", name}, {kind + "Id", identity.id}});
-    return holders;
+/// Counts the users and roles that have the policy attached, or as their permissions boundary.
+std::int64_t policy_use_count(const Call& call, const std::string& reference, bool as_boundary) {
+    const auto uses = [&](const auto& entry) {
+        return as_boundary ? entry.second.permissions_boundary == reference
+                           : std::ranges::count(entry.second.attached_policies, reference) > 0;
+    };
+    return std::ranges::count_if(call.store().iam.users, uses) +
+           std::ranges::count_if(call.store().iam.roles, uses);
 }
 
-std::size_t policy_use_count(const Call& call, const std::string& reference, bool as_boundary) {
-    return policy_holders(call, "User", reference, as_boundary).size() +
-           policy_holders(call, "Role", reference, as_boundary).size();
-}
-
-JsonObject managed_policy_json(const Call& call, const std::string& reference) {
+aws::iam::Policy describe_policy(const Call& call, const std::string& reference) {
     const ManagedPolicy policy = referenced_policy(call, reference);
-    JsonObject out = iam_entity_json(call, "Policy", policy_name_in(reference), policy);
-    if (policy.id.empty()) out.erase("PolicyId");
-    base::merge(out, {{"Arn", referenced_policy_arn(call, reference)},
-                      {"DefaultVersionId", fmt::format("v{}", policy.default_version)},
-                      {"UpdateDate", call.time(policy.versions.back().created)},
-                      {"AttachmentCount", policy_use_count(call, reference, false)},
-                      {"PermissionsBoundaryUsageCount", policy_use_count(call, reference, true)},
-                      {"IsAttachable", true}});
+    aws::iam::Policy out{.policy_name = policy_name_in(reference),
+                         .arn = referenced_policy_arn(call, reference),
+                         .default_version_id = fmt::format("v{}", policy.default_version),
+                         .attachment_count = policy_use_count(call, reference, false),
+                         .permissions_boundary_usage_count = policy_use_count(call, reference, true),
+                         .is_attachable = true,
+                         .update_date = policy.versions.back().created};
+    describe_iam_entity(policy, out);
+    if (!policy.id.empty()) out.policy_id = policy.id;
+    if (!policy.description.empty()) out.description = policy.description;
     return out;
 }
 
-JsonObject create_managed_policy(Call& call) {
-    const std::string name = call.text("PolicyName");
-    const std::string document = checked_iam_policy(call, "PolicyDocument", iam::Policy::Kind::identity);
+aws::iam::CreatePolicy::Response create_managed_policy(Call& call, const aws::iam::CreatePolicy& in) {
+    check_iam_policy(in.policy_document, iam::Policy::Kind::identity);
     IamStore& store = call.store().iam;
-    if (!store.managed_policies.emplace(name, document).second)
-        throw ApiError{
-            409, "EntityAlreadyExists", fmt::format("A policy called {} already exists.", name), {}};
-    ManagedPolicy& policy = store.policy_details[name];
-    init_iam_entity(call, policy, "ANPA");
-    policy.versions.push_back({1, call.now, document});
-    return {{"Policy", managed_policy_json(call, name)}};
+    if (!store.managed_policies.emplace(in.policy_name, in.policy_document).second)
+        throw ApiError{409,
+                       "EntityAlreadyExists",
+                       fmt::format("A policy called {} already exists.", in.policy_name),
+                       {}};
+    ManagedPolicy& policy = store.policy_details[in.policy_name];
+    init_iam_entity(call, in, policy, "ANPA");
+    policy.description = *in.description;
+    policy.versions.push_back({1, call.now, in.policy_document});
+    return {.policy = describe_policy(call, in.policy_name)};
 }
 
-JsonObject get_managed_policy(Call& call) {
-    return {{"Policy", managed_policy_json(call, requested_policy(call))}};
+aws::iam::GetPolicy::Response get_managed_policy(Call& call, const aws::iam::GetPolicy& in) {
+    return {.policy = describe_policy(call, policy_reference(call, in.policy_arn))};
 }
 
-JsonObject delete_managed_policy(Call& call) {
-    const std::string name = requested_policy(call);
-    if (changeable_policy(call).versions.size() > 1)
+void delete_managed_policy(Call& call, const aws::iam::DeletePolicy& in) {
+    const std::string name = policy_reference(call, in.policy_arn);
+    if (changeable_policy(call, in.policy_arn).versions.size() > 1)
         throw ApiError{409, "DeleteConflict", "Cannot delete a policy that has more than one version.", {}};
     if (policy_use_count(call, name, false) + policy_use_count(call, name, true) > 0)
         throw ApiError{409, "DeleteConflict", "Cannot delete a policy attached to entities.", {}};
     call.store().iam.managed_policies.erase(name);
     call.store().iam.policy_details.erase(name);
-    return {};
 }
 
-JsonObject list_managed_policies(Call& call) {
+aws::iam::ListPolicies::Response list_managed_policies(Call& call, const aws::iam::ListPolicies& in) {
     std::vector<std::string> references;
-    if (call.text("Scope") != "AWS")
+    if (*in.scope != "AWS")
         for (const auto& entry : call.store().iam.managed_policies) references.push_back(entry.first);
-    if (call.text("Scope") != "Local")
+    if (*in.scope != "Local")
         for (const iam::AwsManagedPolicy& policy : iam::aws_managed_policies())
             references.push_back(policy.arn);
-    JsonArray all;
+    std::vector<aws::iam::Policy> all;
     for (const std::string& reference : references)
-        if (JsonObject policy = managed_policy_json(call, reference);
-            text_at(policy, "Path").starts_with(call.text("PathPrefix")) &&
-            (!flag_at(call.in, "OnlyAttached") || policy_use_count(call, reference, false) > 0))
+        if (auto policy = describe_policy(call, reference);
+            policy.path->starts_with(*in.path_prefix) && (!*in.only_attached || *policy.attachment_count > 0))
             all.push_back(std::move(policy));
-    return iam_list("Policies", all);
+    return {.policies = all, .is_truncated = false};
 }
 
-JsonObject policy_version_json(const Call& call, const ManagedPolicy& policy, const PolicyVersion& version) {
-    return {{"VersionId", fmt::format("v{}", version.number)},
-            {"IsDefaultVersion", version.number == policy.default_version},
-            {"CreateDate", call.time(version.created)}};
+aws::iam::PolicyVersion describe_policy_version(const ManagedPolicy& policy, const PolicyVersion& version) {
+    return {.version_id = fmt::format("v{}", version.number),
+            .is_default_version = version.number == policy.default_version,
+            .create_date = version.created};
 }
 
-std::vector<PolicyVersion>::const_iterator requested_version(const Call& call, const ManagedPolicy& policy) {
-    const auto found =
-        std::ranges::find(policy.versions, call.text("VersionId"),
-                          [](const PolicyVersion& it) { return fmt::format("v{}", it.number); });
-    if (found == policy.versions.end()) throw_no_such_entity("policy version", call.text("VersionId"));
+auto requested_version(const ManagedPolicy& policy, const std::string& id) {
+    const auto found = std::ranges::find(
+        policy.versions, id, [](const PolicyVersion& it) { return fmt::format("v{}", it.number); });
+    if (found == policy.versions.end()) throw_no_such_entity("policy version", id);
     return found;
 }
 
-void make_default_version(const Call& call, ManagedPolicy& policy, const PolicyVersion& version) {
-    policy.default_version = version.number;
-    call.store().iam.managed_policies[requested_policy(call)] = version.document;
+void make_default_version(const Call& call, const std::string& arn, const PolicyVersion& version) {
+    changeable_policy(call, arn).default_version = version.number;
+    call.store().iam.managed_policies[policy_name_in(arn)] = version.document;
 }
 
-JsonObject create_policy_version(Call& call) {
-    ManagedPolicy& policy = changeable_policy(call);
+aws::iam::CreatePolicyVersion::Response create_policy_version(Call& call,
+                                                              const aws::iam::CreatePolicyVersion& in) {
+    ManagedPolicy& policy = changeable_policy(call, in.policy_arn);
     if (policy.versions.size() >= 5)
         throw ApiError{
             409, "LimitExceeded", "A managed policy can have up to 5 versions. Delete one first.", {}};
-    policy.versions.push_back({++policy.last_version, call.now,
-                               checked_iam_policy(call, "PolicyDocument", iam::Policy::Kind::identity)});
-    if (flag_at(call.in, "SetAsDefault")) make_default_version(call, policy, policy.versions.back());
-    return {{"PolicyVersion", policy_version_json(call, policy, policy.versions.back())}};
+    check_iam_policy(in.policy_document, iam::Policy::Kind::identity);
+    policy.versions.push_back({++policy.last_version, call.now, in.policy_document});
+    if (*in.set_as_default) make_default_version(call, in.policy_arn, policy.versions.back());
+    return {.policy_version = describe_policy_version(policy, policy.versions.back())};
 }
 
-JsonObject get_policy_version(Call& call) {
-    const ManagedPolicy policy = referenced_policy(call, requested_policy(call));
-    const PolicyVersion& version = *requested_version(call, policy);
-    JsonObject out = policy_version_json(call, policy, version);
-    out["Document"] = iam::percent_encoded(version.document);
-    return {{"PolicyVersion", out}};
+aws::iam::GetPolicyVersion::Response get_policy_version(Call& call, const aws::iam::GetPolicyVersion& in) {
+    const ManagedPolicy policy = referenced_policy(call, policy_reference(call, in.policy_arn));
+    const PolicyVersion& version = *requested_version(policy, in.version_id);
+    aws::iam::PolicyVersion out = describe_policy_version(policy, version);
+    out.document = iam::percent_encoded(version.document);
+    return {.policy_version = out};
 }
 
-JsonObject list_policy_versions(Call& call) {
-    const ManagedPolicy policy = referenced_policy(call, requested_policy(call));
-    JsonArray all;
+aws::iam::ListPolicyVersions::Response list_policy_versions(Call& call,
+                                                            const aws::iam::ListPolicyVersions& in) {
+    const ManagedPolicy policy = referenced_policy(call, policy_reference(call, in.policy_arn));
+    std::vector<aws::iam::PolicyVersion> all;
     for (const PolicyVersion& version : policy.versions)
-        all.insert(all.begin(), policy_version_json(call, policy, version));
-    return iam_list("Versions", all);
+        all.insert(all.begin(), describe_policy_version(policy, version));
+    return {.versions = all, .is_truncated = false};
 }
 
-JsonObject set_default_policy_version(Call& call) {
-    ManagedPolicy& policy = changeable_policy(call);
-    make_default_version(call, policy, *requested_version(call, policy));
-    return {};
+void set_default_policy_version(Call& call, const aws::iam::SetDefaultPolicyVersion& in) {
+    ManagedPolicy& policy = changeable_policy(call, in.policy_arn);
+    make_default_version(call, in.policy_arn, *requested_version(policy, in.version_id));
 }
 
-JsonObject delete_policy_version(Call& call) {
-    ManagedPolicy& policy = changeable_policy(call);
-    const auto version = requested_version(call, policy);
+void delete_policy_version(Call& call, const aws::iam::DeletePolicyVersion& in) {
+    ManagedPolicy& policy = changeable_policy(call, in.policy_arn);
+    const auto version = requested_version(policy, in.version_id);
     if (version->number == policy.default_version)
         throw ApiError{409, "DeleteConflict", "Cannot delete the default version of a policy.", {}};
     policy.versions.erase(version);
-    return {};
 }
 
-JsonObject attach_managed_policy(Call& call) {
-    const std::string reference = requested_policy(call);
-    std::vector<std::string>& attached = iam_identity_of(call).attached_policies;
+template <class Request>
+void attach_managed_policy(Call& call, const Request& in) {
+    const std::string reference = policy_reference(call, in.policy_arn);
+    std::vector<std::string>& attached = iam_identity_of(call, in).attached_policies;
     if (std::ranges::count(attached, reference) == 0) attached.push_back(reference);
-    return {};
 }
 
-JsonObject detach_managed_policy(Call& call) {
+template <class Request>
+void detach_managed_policy(Call& call, const Request& in) {
     // An AWS managed policy that strict mode does not know can still be detached.
-    const std::string arn = call.text("PolicyArn");
-    if (std::erase(iam_identity_of(call).attached_policies,
-                   is_aws_policy(arn) ? arn : requested_policy(call)) == 0)
-        throw_no_such_entity("attached policy", arn);
-    return {};
+    if (std::erase(iam_identity_of(call, in).attached_policies,
+                   is_aws_policy(in.policy_arn) ? in.policy_arn : policy_reference(call, in.policy_arn)) == 0)
+        throw_no_such_entity("attached policy", in.policy_arn);
 }
 
-JsonObject list_attached_policies(Call& call) {
-    JsonArray all;
-    for (const std::string& reference : iam_identity_of(call).attached_policies)
-        all.push_back(JsonObject{{"PolicyName", policy_name_in(reference)},
-                                 {"PolicyArn", referenced_policy_arn(call, reference)}});
-    return iam_list("AttachedPolicies", all);
+template <class Request>
+typename Request::Response list_attached_policies(Call& call, const Request& in) {
+    std::vector<aws::iam::AttachedPolicy> all;
+    for (const std::string& reference : iam_identity_of(call, in).attached_policies)
+        all.push_back(
+            {.policy_name = policy_name_in(reference), .policy_arn = referenced_policy_arn(call, reference)});
+    return {.attached_policies = all, .is_truncated = false};
 }
 
-JsonObject list_policy_entities(Call& call) {
-    JsonObject out = iam_list("PolicyGroups", {});
-    for (const std::string kind : {"User", "Role"})
-        out["Policy" + kind + 's'] = call.text("EntityFilter", kind) == kind
-                                         ? policy_holders(call, kind, requested_policy(call))
-                                         : JsonArray();
+aws::iam::ListEntitiesForPolicy::Response list_policy_entities(Call& call,
+                                                               const aws::iam::ListEntitiesForPolicy& in) {
+    const auto add_holders = [&](const char* kind, const auto& identities, auto& holders) {
+        if (in.entity_filter.value_or(kind) != kind) return;
+        const std::string reference = policy_reference(call, in.policy_arn);
+        for (const auto& [name, identity] : identities)
+            if (std::ranges::count(identity.attached_policies, reference) > 0)
+                holders.push_back({name, identity.id});
+    };
+    aws::iam::ListEntitiesForPolicy::Response out{.is_truncated = false};
+    out.policy_groups.edit();
+    add_holders("User", call.store().iam.users, out.policy_users.edit());
+    add_holders("Role", call.store().iam.roles, out.policy_roles.edit());
     return out;
 }
 
-/// Without a PermissionsBoundary in the input, it removes the boundary.
-JsonObject set_permissions_boundary(Call& call) {
-    const std::string arn = call.text("PermissionsBoundary");
-    iam_identity_of(call).permissions_boundary = arn.empty() ? arn : policy_reference(call, arn);
-    return {};
+template <class Request>
+void put_boundary(Call& call, const Request& in) {
+    iam_identity_of(call, in).permissions_boundary = policy_reference(call, in.permissions_boundary);
+}
+
+template <class Request>
+void delete_boundary(Call& call, const Request& in) {
+    iam_identity_of(call, in).permissions_boundary.clear();
 }
 
 } // namespace
@@ -238,44 +238,37 @@ std::string referenced_policy_arn(const Call& call, const std::string& reference
 }
 
 std::vector<Operation> managed_policy_operations() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource user{Resource::Type::user, "UserName"};
     constexpr Resource role{Resource::Type::role, "RoleName"};
     constexpr Resource new_policy{Resource::Type::policy, "PolicyName"};
     constexpr Resource policy{Resource::Type::arn, "PolicyArn"};
-    return {
-        {"CreatePolicy", aws_query, writes, needs("iam:CreatePolicy", new_policy), create_managed_policy},
-        {"GetPolicy", aws_query, reads, needs("iam:GetPolicy", policy), get_managed_policy},
-        {"DeletePolicy", aws_query, writes, needs("iam:DeletePolicy", policy), delete_managed_policy},
-        {"ListPolicies", aws_query, reads, needs("iam:ListPolicies", any_resource), list_managed_policies},
-        {"CreatePolicyVersion", aws_query, writes, needs("iam:CreatePolicyVersion", policy),
-         create_policy_version},
-        {"GetPolicyVersion", aws_query, reads, needs("iam:GetPolicyVersion", policy), get_policy_version},
-        {"ListPolicyVersions", aws_query, reads, needs("iam:ListPolicyVersions", policy),
-         list_policy_versions},
-        {"SetDefaultPolicyVersion", aws_query, writes, needs("iam:SetDefaultPolicyVersion", policy),
-         set_default_policy_version},
-        {"DeletePolicyVersion", aws_query, writes, needs("iam:DeletePolicyVersion", policy),
-         delete_policy_version},
-        {"ListEntitiesForPolicy", aws_query, reads, needs("iam:ListEntitiesForPolicy", policy),
-         list_policy_entities},
-        {"AttachUserPolicy", aws_query, writes, needs("iam:AttachUserPolicy", user), attach_managed_policy},
-        {"AttachRolePolicy", aws_query, writes, needs("iam:AttachRolePolicy", role), attach_managed_policy},
-        {"DetachUserPolicy", aws_query, writes, needs("iam:DetachUserPolicy", user), detach_managed_policy},
-        {"DetachRolePolicy", aws_query, writes, needs("iam:DetachRolePolicy", role), detach_managed_policy},
-        {"ListAttachedUserPolicies", aws_query, reads, needs("iam:ListAttachedUserPolicies", user),
-         list_attached_policies},
-        {"ListAttachedRolePolicies", aws_query, reads, needs("iam:ListAttachedRolePolicies", role),
-         list_attached_policies},
-        {"PutUserPermissionsBoundary", aws_query, writes, needs("iam:PutUserPermissionsBoundary", user),
-         set_permissions_boundary},
-        {"PutRolePermissionsBoundary", aws_query, writes, needs("iam:PutRolePermissionsBoundary", role),
-         set_permissions_boundary},
-        {"DeleteUserPermissionsBoundary", aws_query, writes, needs("iam:DeleteUserPermissionsBoundary", user),
-         set_permissions_boundary},
-        {"DeleteRolePermissionsBoundary", aws_query, writes, needs("iam:DeleteRolePermissionsBoundary", role),
-         set_permissions_boundary}};
+    return {{writes, needs("iam:CreatePolicy", new_policy), create_managed_policy},
+            {reads, needs("iam:GetPolicy", policy), get_managed_policy},
+            {writes, needs("iam:DeletePolicy", policy), delete_managed_policy},
+            {reads, needs("iam:ListPolicies", any_resource), list_managed_policies},
+            {writes, needs("iam:CreatePolicyVersion", policy), create_policy_version},
+            {reads, needs("iam:GetPolicyVersion", policy), get_policy_version},
+            {reads, needs("iam:ListPolicyVersions", policy), list_policy_versions},
+            {writes, needs("iam:SetDefaultPolicyVersion", policy), set_default_policy_version},
+            {writes, needs("iam:DeletePolicyVersion", policy), delete_policy_version},
+            {reads, needs("iam:ListEntitiesForPolicy", policy), list_policy_entities},
+            {writes, needs("iam:AttachUserPolicy", user), attach_managed_policy<aws::iam::AttachUserPolicy>},
+            {writes, needs("iam:AttachRolePolicy", role), attach_managed_policy<aws::iam::AttachRolePolicy>},
+            {writes, needs("iam:DetachUserPolicy", user), detach_managed_policy<aws::iam::DetachUserPolicy>},
+            {writes, needs("iam:DetachRolePolicy", role), detach_managed_policy<aws::iam::DetachRolePolicy>},
+            {reads, needs("iam:ListAttachedUserPolicies", user),
+             list_attached_policies<aws::iam::ListAttachedUserPolicies>},
+            {reads, needs("iam:ListAttachedRolePolicies", role),
+             list_attached_policies<aws::iam::ListAttachedRolePolicies>},
+            {writes, needs("iam:PutUserPermissionsBoundary", user),
+             put_boundary<aws::iam::PutUserPermissionsBoundary>},
+            {writes, needs("iam:PutRolePermissionsBoundary", role),
+             put_boundary<aws::iam::PutRolePermissionsBoundary>},
+            {writes, needs("iam:DeleteUserPermissionsBoundary", user),
+             delete_boundary<aws::iam::DeleteUserPermissionsBoundary>},
+            {writes, needs("iam:DeleteRolePermissionsBoundary", role),
+             delete_boundary<aws::iam::DeleteRolePermissionsBoundary>}};
 }
 
 } // namespace gateway

@@ -1,4 +1,5 @@
 // KMS. A key stands for the master key of the clusters that are encrypted with it.
+#include "aws/types/kms.h"
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
@@ -20,15 +21,15 @@ bool is_deleted_key(const Call& call, const KmsKey& key) {
     return key.deletion_date && *key.deletion_date <= call.now;
 }
 
-KmsKey& kms_key_of(const Call& call, const char* parameter = "KeyId") {
-    KmsKey* key = call.store().kms.find(call.text(parameter));
+KmsKey& kms_key_of(const Call& call, const std::string& id) {
+    KmsKey* key = call.store().kms.find(id);
     if (!key || is_deleted_key(call, *key))
-        throw_api_error("NotFoundException", fmt::format("Key '{}' does not exist", call.text(parameter)));
+        throw_api_error("NotFoundException", fmt::format("Key '{}' does not exist", id));
     return *key;
 }
 
-KmsKey& changeable_key(const Call& call, const char* parameter = "KeyId") {
-    KmsKey& key = kms_key_of(call, parameter);
+KmsKey& changeable_key(const Call& call, const std::string& id) {
+    KmsKey& key = kms_key_of(call, id);
     if (key.deletion_date)
         throw_api_error("KMSInvalidStateException", fmt::format("{} is pending deletion.", key.arn));
     if (key.aws_managed)
@@ -49,35 +50,35 @@ void create_aws_managed_keys(const Call& call, std::string_view wanted) {
     }
 }
 
-JsonObject key_metadata(const Call& call, const KmsKey& key) {
-    JsonObject out{{"Arn", key.arn},
-                   {"KeyId", key.id},
-                   {"Description", key.description},
-                   {"AWSAccountId", iam::account_id},
-                   {"CreationDate", call.time(key.created)},
-                   {"Enabled", !key.disabled},
-                   {"KeyState", key.deletion_date ? "PendingDeletion"
-                                : key.disabled    ? "Disabled"
-                                                  : "Enabled"},
-                   {"KeyUsage", "ENCRYPT_DECRYPT"},
-                   {"KeySpec", "SYMMETRIC_DEFAULT"},
-                   {"CustomerMasterKeySpec", "SYMMETRIC_DEFAULT"},
-                   {"EncryptionAlgorithms", base::array_of({"SYMMETRIC_DEFAULT"})},
-                   {"Origin", "AWS_KMS"},
-                   {"MultiRegion", key.multi_region},
-                   {"KeyManager", key.aws_managed ? "AWS" : "CUSTOMER"}};
-    if (key.deletion_date) out["DeletionDate"] = call.time(*key.deletion_date);
+aws::kms::KeyMetadata key_metadata(const KmsKey& key) {
+    aws::kms::KeyMetadata out{.aws_account_id = iam::account_id,
+                              .key_id = key.id,
+                              .arn = key.arn,
+                              .creation_date = key.created,
+                              .enabled = !key.disabled,
+                              .description = key.description,
+                              .key_usage = "ENCRYPT_DECRYPT",
+                              .key_state = key.deletion_date ? "PendingDeletion"
+                                           : key.disabled    ? "Disabled"
+                                                             : "Enabled",
+                              .deletion_date = key.deletion_date,
+                              .origin = "AWS_KMS",
+                              .key_manager = key.aws_managed ? "AWS" : "CUSTOMER",
+                              .customer_master_key_spec = "SYMMETRIC_DEFAULT",
+                              .key_spec = "SYMMETRIC_DEFAULT",
+                              .encryption_algorithms = std::vector<std::string>{"SYMMETRIC_DEFAULT"},
+                              .multi_region = key.multi_region};
     if (key.multi_region)
-        out["MultiRegionConfiguration"] = {{"MultiRegionKeyType", "PRIMARY"},
-                                           {"PrimaryKey", JsonObject{{"Arn", key.arn}}},
-                                           {"ReplicaKeys", JsonArray()}};
-    return {{"KeyMetadata", out}};
+        out.multi_region_configuration.edit() = {.multi_region_key_type = "PRIMARY",
+                                                 .primary_key = aws::kms::MultiRegionKey{.arn = key.arn},
+                                                 .replica_keys = std::vector<aws::kms::MultiRegionKey>()};
+    return out;
 }
 
-std::string checked_key_policy(const Call& call) {
-    if (const auto policy = iam::Policy::parse(call.text("Policy"), iam::Policy::Kind::resource); !policy)
+std::string checked_key_policy(const std::string& document) {
+    if (const auto policy = iam::Policy::parse(document, iam::Policy::Kind::resource); !policy)
         throw_api_error("MalformedPolicyDocumentException", policy.error().detail);
-    return call.text("Policy");
+    return document;
 }
 
 /// A deleted key stays in the store while a secret names it. Otherwise the secret would be readable again.
@@ -91,138 +92,144 @@ void forget_deleted_keys(const Call& call) {
     });
 }
 
-JsonObject create_key(Call& call) {
+aws::kms::CreateKey::Response create_key(Call& call, const aws::kms::CreateKey& in) {
     KmsStore& store = call.store().kms;
     forget_deleted_keys(call);
-    KmsKey& key = store.add(call.arn("kms", "key/" + random_uuid()), call.text("Description"), call.now);
-    key.multi_region = flag_at(call.in, "MultiRegion");
-    if (call.in.contains("Policy")) key.policy = checked_key_policy(call);
-    add_resource_tags(call, key.tags);
-    return key_metadata(call, key);
+    KmsKey& key = store.add(call.arn("kms", "key/" + random_uuid()), *in.description, call.now);
+    key.multi_region = *in.multi_region;
+    if (in.policy.is_set()) key.policy = checked_key_policy(*in.policy);
+    add_resource_tags(call, key.tags, resource_tag_map(*in.tags));
+    return {key_metadata(key)};
 }
 
-JsonObject describe_key(Call& call) {
-    create_aws_managed_keys(call, call.text("KeyId"));
-    return key_metadata(call, kms_key_of(call));
+aws::kms::DescribeKey::Response describe_key(Call& call, const aws::kms::DescribeKey& in) {
+    create_aws_managed_keys(call, in.key_id);
+    return {key_metadata(kms_key_of(call, in.key_id))};
 }
 
-JsonObject list_keys(Call& call) {
-    JsonArray all;
+aws::kms::ListKeys::Response list_keys(Call& call, const aws::kms::ListKeys&) {
+    std::vector<aws::kms::KeyListEntry> all;
     for (const auto& [arn, key] : call.store().kms.keys)
-        if (!is_deleted_key(call, key)) all.push_back(JsonObject{{"KeyId", key.id}, {"KeyArn", arn}});
-    return {{"Keys", all}, {"Truncated", false}};
+        if (!is_deleted_key(call, key)) all.push_back({.key_id = key.id, .key_arn = arn});
+    return {.keys = all, .truncated = false};
 }
 
-JsonObject update_key_description(Call& call) {
-    changeable_key(call).description = call.text("Description");
-    return {};
+void update_key_description(Call& call, const aws::kms::UpdateKeyDescription& in) {
+    changeable_key(call, in.key_id).description = in.description;
 }
 
-JsonObject set_key_state(Call& call) {
-    changeable_key(call).disabled = call.operation->name == "DisableKey";
-    return {};
+void enable_key(Call& call, const aws::kms::EnableKey& in) {
+    changeable_key(call, in.key_id).disabled = false;
 }
 
-JsonObject schedule_key_deletion(Call& call) {
-    KmsKey& key = changeable_key(call);
-    const std::int64_t days = call.number("PendingWindowInDays", 30);
+void disable_key(Call& call, const aws::kms::DisableKey& in) {
+    changeable_key(call, in.key_id).disabled = true;
+}
+
+aws::kms::ScheduleKeyDeletion::Response schedule_key_deletion(Call& call,
+                                                              const aws::kms::ScheduleKeyDeletion& in) {
+    KmsKey& key = changeable_key(call, in.key_id);
+    const std::int64_t days = in.pending_window_in_days.value_or(30);
     key.deletion_date = call.now + days * 86'400'000;
     key.disabled = true;
-    return {{"KeyId", key.arn},
-            {"DeletionDate", call.time(*key.deletion_date)},
-            {"KeyState", "PendingDeletion"},
-            {"PendingWindowInDays", days}};
+    return {.key_id = key.arn,
+            .deletion_date = key.deletion_date,
+            .key_state = "PendingDeletion",
+            .pending_window_in_days = days};
 }
 
-JsonObject cancel_key_deletion(Call& call) {
-    KmsKey& key = kms_key_of(call);
+aws::kms::CancelKeyDeletion::Response cancel_key_deletion(Call& call, const aws::kms::CancelKeyDeletion& in) {
+    KmsKey& key = kms_key_of(call, in.key_id);
     if (!std::exchange(key.deletion_date, std::nullopt))
         throw_api_error("KMSInvalidStateException", fmt::format("{} is not pending deletion.", key.arn));
-    return {{"KeyId", key.arn}};
+    return {.key_id = key.arn};
 }
 
-JsonObject get_key_policy(Call& call) {
+aws::kms::GetKeyPolicy::Response get_key_policy(Call& call, const aws::kms::GetKeyPolicy& in) {
     constexpr const char* default_policy =
         R"({"Version":"2012-10-17","Id":"key-default-1","Statement":[{"Sid":"Enable IAM User Permissions",)"
         R"("Effect":"Allow","Principal":{"AWS":"arn:aws:iam::000000000000:root"},"Action":"kms:*","Resource":"*"}]})";
-    const std::string& policy = kms_key_of(call).policy;
-    return {{"Policy", policy.empty() ? default_policy : policy}, {"PolicyName", "default"}};
+    const std::string& policy = kms_key_of(call, in.key_id).policy;
+    return {.policy = policy.empty() ? default_policy : policy, .policy_name = "default"};
 }
 
-JsonObject put_key_policy(Call& call) {
-    changeable_key(call).policy = checked_key_policy(call);
-    return {};
+void put_key_policy(Call& call, const aws::kms::PutKeyPolicy& in) {
+    changeable_key(call, in.key_id).policy = checked_key_policy(in.policy);
 }
 
-JsonObject set_key_rotation(Call& call) {
-    KmsKey& key = changeable_key(call);
+KmsKey& enabled_key(const Call& call, const std::string& id) {
+    KmsKey& key = changeable_key(call, id);
     if (key.disabled) throw_api_error("DisabledException", fmt::format("{} is disabled.", key.arn));
-    key.rotation_days.reset();
-    if (call.operation->name == "EnableKeyRotation")
-        key.rotation_days = call.number("RotationPeriodInDays", 365);
-    return {};
+    return key;
 }
 
-JsonObject key_rotation_status(Call& call) {
-    const KmsKey& key = kms_key_of(call);
-    JsonObject out{{"KeyId", key.arn}, {"KeyRotationEnabled", key.rotation_days.has_value()}};
-    if (key.rotation_days) out["RotationPeriodInDays"] = *key.rotation_days;
-    return out;
+void enable_key_rotation(Call& call, const aws::kms::EnableKeyRotation& in) {
+    enabled_key(call, in.key_id).rotation_days = in.rotation_period_in_days.value_or(365);
 }
 
-JsonObject change_key_tags(Call& call) {
-    add_resource_tags(call, changeable_key(call).tags);
-    remove_resource_tags(call, changeable_key(call).tags);
-    return {};
+void disable_key_rotation(Call& call, const aws::kms::DisableKeyRotation& in) {
+    enabled_key(call, in.key_id).rotation_days.reset();
 }
 
-JsonObject list_key_tags(Call& call) {
-    return {{"Tags", resource_tag_list(kms_key_of(call).tags, "Tag")}, {"Truncated", false}};
+aws::kms::GetKeyRotationStatus::Response key_rotation_status(Call& call,
+                                                             const aws::kms::GetKeyRotationStatus& in) {
+    const KmsKey& key = kms_key_of(call, in.key_id);
+    return {.key_rotation_enabled = key.rotation_days.has_value(),
+            .key_id = key.arn,
+            .rotation_period_in_days = key.rotation_days};
 }
 
-std::string changeable_alias(const Call& call) {
-    const std::string alias = call.text("AliasName");
+void tag_kms_key(Call& call, const aws::kms::TagResource& in) {
+    add_resource_tags(call, changeable_key(call, in.key_id).tags, resource_tag_map(in.tags));
+}
+
+void untag_kms_key(Call& call, const aws::kms::UntagResource& in) {
+    remove_resource_tags(changeable_key(call, in.key_id).tags, in.tag_keys);
+}
+
+aws::kms::ListResourceTags::Response list_key_tags(Call& call, const aws::kms::ListResourceTags& in) {
+    return {.tags = resource_tag_list<aws::kms::Tag>(kms_key_of(call, in.key_id).tags), .truncated = false};
+}
+
+std::string changeable_alias(const std::string& alias) {
     if (!alias.starts_with("alias/") || alias.starts_with(aws_alias_prefix))
         throw_api_error("ValidationException", "An alias must begin with alias/, but not with alias/aws/.");
     return alias;
 }
 
-JsonObject create_alias(Call& call) {
-    KmsKey& key = changeable_key(call, "TargetKeyId");
-    const std::string alias = changeable_alias(call);
+void create_alias(Call& call, const aws::kms::CreateAlias& in) {
+    KmsKey& key = changeable_key(call, in.target_key_id);
+    const std::string alias = changeable_alias(in.alias_name);
     if (KmsKey* holder = call.store().kms.find(alias); holder && is_deleted_key(call, *holder))
         holder->aliases.erase(alias);
     if (call.store().kms.find(alias))
         throw_api_error("AlreadyExistsException",
                         fmt::format("An alias with the name {} already exists", alias));
     key.aliases.insert(alias);
-    return {};
 }
 
-JsonObject delete_alias(Call& call) {
-    kms_key_of(call, "AliasName").aliases.erase(changeable_alias(call));
-    return {};
+void delete_alias(Call& call, const aws::kms::DeleteAlias& in) {
+    kms_key_of(call, in.alias_name).aliases.erase(changeable_alias(in.alias_name));
 }
 
-JsonObject update_alias(Call& call) {
-    KmsKey& key = changeable_key(call, "TargetKeyId");
+void update_alias(Call& call, const aws::kms::UpdateAlias& in) {
+    KmsKey& key = changeable_key(call, in.target_key_id);
     // As on AWS, the caller needs the permission for the key that loses the alias too.
-    require_api_action(call, "kms:UpdateAlias", kms_key_of(call, "AliasName").arn);
-    delete_alias(call);
-    key.aliases.insert(call.text("AliasName"));
-    return {};
+    require_api_action(call, "kms:UpdateAlias", kms_key_of(call, in.alias_name).arn);
+    delete_alias(call, {in.alias_name});
+    key.aliases.insert(in.alias_name);
 }
 
-JsonObject list_aliases(Call& call) {
-    const KmsKey* only_key = call.in.contains("KeyId") ? &kms_key_of(call) : nullptr;
+aws::kms::ListAliases::Response list_aliases(Call& call, const aws::kms::ListAliases& in) {
+    const KmsKey* only_key = in.key_id.is_set() ? &kms_key_of(call, *in.key_id) : nullptr;
     if (!only_key) create_aws_managed_keys(call, {});
-    JsonArray all;
+    std::vector<aws::kms::AliasListEntry> all;
     for (const auto& [arn, key] : call.store().kms.keys)
         for (const std::string& alias : key.aliases)
             if ((!only_key || only_key == &key) && !is_deleted_key(call, key))
-                all.push_back(JsonObject{
-                    {"AliasName", alias}, {"AliasArn", call.arn("kms", alias)}, {"TargetKeyId", key.id}});
-    return {{"Aliases", all}, {"Truncated", false}};
+                all.push_back(
+                    {.alias_name = alias, .alias_arn = call.arn("kms", alias), .target_key_id = key.id});
+    return {.aliases = all, .truncated = false};
 }
 
 } // namespace
@@ -233,38 +240,33 @@ std::string key_arn(const Call& call, const std::string& id) {
 }
 
 Service kms_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource key{Resource::Type::key, "KeyId"};
     constexpr Resource target_key{Resource::Type::key, "TargetKeyId"};
     constexpr Resource aliased_key{Resource::Type::key, "AliasName"};
     // DescribeKey and ListAliases write, because they create AWS managed keys.
-    return {
-        "kms",
-        "ValidationException",
-        {{"CreateKey", aws_json, writes, needs("kms:CreateKey", any_resource), create_key},
-         {"DescribeKey", aws_json, writes, needs("kms:DescribeKey", key), describe_key},
-         {"ListKeys", aws_json, reads, needs("kms:ListKeys", any_resource), list_keys},
-         {"UpdateKeyDescription", aws_json, writes, needs("kms:UpdateKeyDescription", key),
-          update_key_description},
-         {"EnableKey", aws_json, writes, needs("kms:EnableKey", key), set_key_state},
-         {"DisableKey", aws_json, writes, needs("kms:DisableKey", key), set_key_state},
-         {"ScheduleKeyDeletion", aws_json, writes, needs("kms:ScheduleKeyDeletion", key),
-          schedule_key_deletion},
-         {"CancelKeyDeletion", aws_json, writes, needs("kms:CancelKeyDeletion", key), cancel_key_deletion},
-         {"GetKeyPolicy", aws_json, reads, needs("kms:GetKeyPolicy", key), get_key_policy},
-         {"PutKeyPolicy", aws_json, writes, needs("kms:PutKeyPolicy", key), put_key_policy},
-         {"EnableKeyRotation", aws_json, writes, needs("kms:EnableKeyRotation", key), set_key_rotation},
-         {"DisableKeyRotation", aws_json, writes, needs("kms:DisableKeyRotation", key), set_key_rotation},
-         {"GetKeyRotationStatus", aws_json, reads, needs("kms:GetKeyRotationStatus", key),
-          key_rotation_status},
-         {"TagResource", aws_json, writes, needs("kms:TagResource", key), change_key_tags},
-         {"UntagResource", aws_json, writes, needs("kms:UntagResource", key), change_key_tags},
-         {"ListResourceTags", aws_json, reads, needs("kms:ListResourceTags", key), list_key_tags},
-         {"CreateAlias", aws_json, writes, needs("kms:CreateAlias", target_key), create_alias},
-         {"UpdateAlias", aws_json, writes, needs("kms:UpdateAlias", target_key), update_alias},
-         {"DeleteAlias", aws_json, writes, needs("kms:DeleteAlias", aliased_key), delete_alias},
-         {"ListAliases", aws_json, writes, needs("kms:ListAliases", any_resource), list_aliases}}};
+    return {"kms",
+            "ValidationException",
+            {{writes, needs("kms:CreateKey", any_resource), create_key},
+             {writes, needs("kms:DescribeKey", key), describe_key},
+             {reads, needs("kms:ListKeys", any_resource), list_keys},
+             {writes, needs("kms:UpdateKeyDescription", key), update_key_description},
+             {writes, needs("kms:EnableKey", key), enable_key},
+             {writes, needs("kms:DisableKey", key), disable_key},
+             {writes, needs("kms:ScheduleKeyDeletion", key), schedule_key_deletion},
+             {writes, needs("kms:CancelKeyDeletion", key), cancel_key_deletion},
+             {reads, needs("kms:GetKeyPolicy", key), get_key_policy},
+             {writes, needs("kms:PutKeyPolicy", key), put_key_policy},
+             {writes, needs("kms:EnableKeyRotation", key), enable_key_rotation},
+             {writes, needs("kms:DisableKeyRotation", key), disable_key_rotation},
+             {reads, needs("kms:GetKeyRotationStatus", key), key_rotation_status},
+             {writes, needs("kms:TagResource", key), tag_kms_key},
+             {writes, needs("kms:UntagResource", key), untag_kms_key},
+             {reads, needs("kms:ListResourceTags", key), list_key_tags},
+             {writes, needs("kms:CreateAlias", target_key), create_alias},
+             {writes, needs("kms:UpdateAlias", target_key), update_alias},
+             {writes, needs("kms:DeleteAlias", aliased_key), delete_alias},
+             {writes, needs("kms:ListAliases", any_resource), list_aliases}}};
 }
 
 } // namespace gateway

@@ -5,12 +5,8 @@
 
 namespace gateway {
 
-void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
-    for (const auto& tag : object_at(call.in, member)) tags[std::string(tag.key())] = tag.value().as_string();
-    for (const Json& item : array_at(call.in, member)) {
-        const JsonObject& tag = item.as_object();
-        tags[text_at(tag, "Key", text_at(tag, "TagKey"))] = text_at(tag, "Value", text_at(tag, "TagValue"));
-    }
+void add_resource_tags(const Call& call, ResourceTags& tags, const ResourceTags& added) {
+    for (const auto& [key, value] : added) tags[key] = value;
     try {
         check_tags(tags);
     } catch (const ApiError& error) {
@@ -18,15 +14,18 @@ void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view me
     }
 }
 
-void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
-    for (const std::string& key : texts_at(call.in, member)) tags.erase(key);
+void remove_resource_tags(ResourceTags& tags, const std::vector<std::string>& keys) {
+    for (const std::string& key : keys) tags.erase(key);
 }
 
-JsonArray resource_tag_list(const ResourceTags& tags, const std::string& prefix) {
-    JsonArray list;
-    for (const auto& [key, value] : tags)
-        list.push_back(JsonObject{{prefix + "Key", key}, {prefix + "Value", value}});
-    return list;
+void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
+    ResourceTags added;
+    call.read(member, added);
+    add_resource_tags(call, tags, added);
+}
+
+void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
+    remove_resource_tags(tags, texts_at(call.in, member));
 }
 
 } // namespace gateway

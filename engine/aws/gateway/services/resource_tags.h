@@ -7,12 +7,26 @@
 
 namespace gateway {
 
-/// Adds the tags in the input's `member`: a map, or a list of Key and Value, or of TagKey and TagValue.
-/// Throws the service's error for an invalid parameter if they exceed AWS's limits.
-void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member = "Tags");
-/// Removes the keys that the input's `member` lists.
-void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member = "TagKeys");
-/// Returns a list of Key and Value. KMS's `prefix` "Tag" gives TagKey and TagValue.
-JsonArray resource_tag_list(const ResourceTags& tags, const std::string& prefix = {});
+/// Throws the service's error for an invalid parameter if the tags then exceed AWS's limits.
+void add_resource_tags(const Call& call, ResourceTags& tags, const ResourceTags& added);
+void remove_resource_tags(ResourceTags& tags, const std::vector<std::string>& keys);
+/// The same for a map of tags, or a list of keys, in the input's `member`.
+void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member);
+void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member);
+
+/// `Tag` is a service's structure of a key and a value.
+template <class Tag>
+ResourceTags resource_tag_map(const std::vector<Tag>& list) {
+    ResourceTags tags;
+    for (const auto& [key, value] : list) tags[*key] = *value;
+    return tags;
+}
+
+template <class Tag>
+std::vector<Tag> resource_tag_list(const ResourceTags& tags) {
+    std::vector<Tag> list;
+    for (const auto& [key, value] : tags) list.push_back({key, value});
+    return list;
+}
 
 } // namespace gateway

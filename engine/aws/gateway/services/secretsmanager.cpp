@@ -1,4 +1,5 @@
 // Secrets Manager. A secret that is associated with a cluster becomes one of its SCRAM users.
+#include "aws/types/secretsmanager.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
@@ -12,34 +13,27 @@
 namespace gateway {
 namespace {
 
-Secret& any_secret_of(const Call& call) {
-    Secret* secret = call.store().secrets_manager.find(call.text("SecretId"), call.now);
+Secret& any_secret_of(const Call& call, const std::string& id) {
+    Secret* secret = call.store().secrets_manager.find(id, call.now);
     if (!secret)
         throw_api_error("ResourceNotFoundException", "Secrets Manager can't find the specified secret.");
     return *secret;
 }
 
-Secret& secret_of(const Call& call) {
-    Secret& secret = any_secret_of(call);
+Secret& secret_of(const Call& call, const std::string& id) {
+    Secret& secret = any_secret_of(call, id);
     if (secret.deleted)
         throw_api_error("InvalidRequestException",
                         "You can't perform this operation on the secret because it was marked for deletion.");
     return secret;
 }
 
-JsonObject secret_names(const Secret& secret) {
-    return {{"ARN", secret.arn}, {"Name", secret.name}};
-}
-
-/// The input has Tags to add, or TagKeys to remove.
-void change_secret_tags(const Call& call, Secret& secret) {
-    ResourceTags tags;
-    for (const SecretTag& tag : secret.tags.value_or(std::vector<SecretTag>()))
-        tags[tag.key.value_or("")] = tag.value.value_or("");
-    add_resource_tags(call, tags);
-    remove_resource_tags(call, tags);
-    secret.tags.emplace();
-    for (const auto& [key, value] : tags) secret.tags->push_back({key, value});
+void change_secret_tags(const Call& call, Secret& secret, const std::vector<aws::secretsmanager::Tag>& added,
+                        const std::vector<std::string>& removed_keys) {
+    ResourceTags tags = resource_tag_map(*secret.tags);
+    add_resource_tags(call, tags, resource_tag_map(added));
+    remove_resource_tags(tags, removed_keys);
+    secret.tags = resource_tag_list<aws::secretsmanager::Tag>(tags);
 }
 
 /// The versions that exist, each with its staging label.
@@ -51,8 +45,7 @@ std::vector<std::pair<const char*, const SecretVersion*>> staged_versions(const 
 }
 
 /// A retried request has the same token and value, and must not displace the previous version.
-void add_secret_version(const Call& call, Secret& secret) {
-    const SecretVersion version{call.text("ClientRequestToken", random_uuid()), call.text("SecretString")};
+void add_secret_version(Secret& secret, const SecretVersion& version) {
     if (version == secret.current || version == secret.previous) return;
     if (version.id == secret.current.id || version.id == secret.previous.id)
         throw_api_error("ResourceExistsException",
@@ -60,81 +53,104 @@ void add_secret_version(const Call& call, Secret& secret) {
     secret.previous = std::exchange(secret.current, version);
 }
 
-JsonObject change_secret(const Call& call, Secret& secret) {
-    if (texts_at(call.in, "VersionStages") != std::vector<std::string>{"AWSCURRENT"} &&
-        call.in.contains("VersionStages"))
-        throw_api_error("InvalidParameterException",
-                        "Riparium supports only the staging labels AWSCURRENT and AWSPREVIOUS.");
-    if (call.in.contains("SecretString")) add_secret_version(call, secret);
-    call.read("Description", secret.description);
-    if (call.in.contains("Tags")) change_secret_tags(call, secret);
-    if (const std::string key = call.text("KmsKeyId"); call.in.contains("KmsKeyId")) {
-        if (!key.empty() && !call.store().kms.find(key) && call.is_strict())
-            throw_api_error("InvalidParameterException", fmt::format("The key {} does not exist.", key));
-        secret.kms_key = key;
-    }
-    JsonObject out = secret_names(secret);
-    if (!secret.current.id.empty()) out["VersionId"] = secret.current.id;
+/// Applies the members that CreateSecret and UpdateSecret share.
+template <class Request>
+typename Request::Response change_secret(const Call& call, const Request& in, Secret& secret) {
+    if (in.secret_string.is_set())
+        add_secret_version(secret, {in.client_request_token.value_or(random_uuid()), *in.secret_string});
+    if (in.description.is_set()) secret.description = *in.description;
+    if (const std::string& key = *in.kms_key_id;
+        !key.empty() && !call.store().kms.find(key) && call.is_strict())
+        throw_api_error("InvalidParameterException", fmt::format("The key {} does not exist.", key));
+    if (in.kms_key_id.is_set()) secret.kms_key = *in.kms_key_id;
+    typename Request::Response out{.arn = secret.arn, .name = secret.name};
+    if (!secret.current.id.empty()) out.version_id = secret.current.id;
     return out;
 }
 
-JsonObject create_secret(Call& call) {
+aws::secretsmanager::UpdateSecret::Response update_secret(Call& call,
+                                                          const aws::secretsmanager::UpdateSecret& in) {
+    return change_secret(call, in, secret_of(call, in.secret_id));
+}
+
+aws::secretsmanager::PutSecretValue::Response
+put_secret_value(Call& call, const aws::secretsmanager::PutSecretValue& in) {
+    Secret& secret = secret_of(call, in.secret_id);
+    if (in.version_stages.is_set() && *in.version_stages != std::vector<std::string>{"AWSCURRENT"})
+        throw_api_error("InvalidParameterException",
+                        "Riparium supports only the staging labels AWSCURRENT and AWSPREVIOUS.");
+    add_secret_version(secret, {in.client_request_token.value_or(random_uuid()), in.secret_string});
+    return {.arn = secret.arn, .name = secret.name, .version_id = secret.current.id};
+}
+
+aws::secretsmanager::CreateSecret::Response create_secret(Call& call,
+                                                          const aws::secretsmanager::CreateSecret& in) {
     SecretsManagerStore& store = call.store().secrets_manager;
-    const std::string name = call.text("Name"),
-                      arn = call.arn("secretsmanager", fmt::format("secret:{}-{}", name, random_id(6)));
+    const std::string arn = call.arn("secretsmanager", fmt::format("secret:{}-{}", in.name, random_id(6)));
     std::erase_if(store.secrets, [&](const auto& entry) { return entry.second.is_expired(call.now); });
-    const Secret* same = store.find(name, call.now);
+    const Secret* same = store.find(in.name, call.now);
     if (same && same->deleted)
         throw_api_error("InvalidRequestException",
                         "You can't create this secret because a secret with this name "
                         "is already scheduled for deletion.");
     if (same)
         throw_api_error("ResourceExistsException",
-                        fmt::format("The operation failed because the secret {} already exists.", name));
+                        fmt::format("The operation failed because the secret {} already exists.", in.name));
     Secret& secret = store.secrets[arn];
     secret.arn = arn;
-    secret.name = name;
+    secret.name = in.name;
     secret.created = call.now;
-    return change_secret(call, secret);
+    if (in.tags.is_set()) change_secret_tags(call, secret, *in.tags, {});
+    return change_secret(call, in, secret);
 }
 
-JsonObject secret_summary(const Call& call, const Secret& secret) {
-    JsonObject out = only(to_json(secret), {"ARN", "Name", "Description", "KmsKeyId", "Tags"});
-    out["CreatedDate"] = call.time(secret.created);
-    const char* const stages =
-        call.operation->name == "ListSecrets" ? "SecretVersionsToStages" : "VersionIdsToStages";
-    for (const auto& [stage, version] : staged_versions(secret))
-        base::make_object_at(out, stages)[version->id] = base::array_of({stage});
-    if (secret.deleted) out["DeletedDate"] = call.time(*secret.deleted);
+/// DescribeSecret and ListSecrets have different names for the member `stages`.
+template <class Summary, class Stages>
+Summary secret_summary(const Secret& secret, Stages Summary::* stages) {
+    Summary out{.arn = secret.arn,
+                .name = secret.name,
+                .description = secret.description,
+                .tags = secret.tags,
+                .created_date = secret.created,
+                .deleted_date = secret.deleted};
+    if (!secret.kms_key.empty()) out.kms_key_id = secret.kms_key;
+    for (const auto& [stage, version] : staged_versions(secret)) (out.*stages).edit()[version->id] = {stage};
     return out;
 }
 
-JsonObject secret_value(Call& call) {
-    const Secret& secret = secret_of(call);
+aws::secretsmanager::DescribeSecret::Response describe_secret(Call& call,
+                                                              const aws::secretsmanager::DescribeSecret& in) {
+    return secret_summary(any_secret_of(call, in.secret_id),
+                          &aws::secretsmanager::DescribeSecret::Response::version_ids_to_stages);
+}
+
+aws::secretsmanager::GetSecretValue::Response secret_value(Call& call,
+                                                           const aws::secretsmanager::GetSecretValue& in) {
+    const Secret& secret = secret_of(call, in.secret_id);
     if (const KmsKey* key = call.store().kms.find(secret.kms_key); key && key->disabled)
         throw_api_error(
             "DecryptionFailure",
             fmt::format("Secrets Manager can't decrypt the secret value: {} is disabled.", key->arn));
     for (const auto& [stage, version] : staged_versions(secret)) {
         const std::string& id = version->id;
-        if (call.text("VersionStage", stage) != stage || call.text("VersionId", id) != id) continue;
-        return {{"ARN", secret.arn},
-                {"Name", secret.name},
-                {"CreatedDate", call.time(secret.created)},
-                {"VersionId", id},
-                {"SecretString", version->value},
-                {"VersionStages", base::array_of({stage})}};
+        if (in.version_stage.value_or(stage) != stage || in.version_id.value_or(id) != id) continue;
+        return {.arn = secret.arn,
+                .name = secret.name,
+                .version_id = id,
+                .secret_string = version->value,
+                .version_stages = std::vector<std::string>{stage},
+                .created_date = secret.created};
     }
     throw_api_error("ResourceNotFoundException",
                     "Secrets Manager can't find the specified secret value for " +
-                        (call.in.contains("VersionId")
-                             ? "VersionId: " + call.text("VersionId")
-                             : "staging label: " + call.text("VersionStage", "AWSCURRENT")));
+                        (in.version_id.is_set()
+                             ? "VersionId: " + *in.version_id
+                             : "staging label: " + in.version_stage.value_or("AWSCURRENT")));
 }
 
 /// A secret passes if some filter value is a prefix of one of its fields, and no "!" value is.
-bool secret_matches_filter(const Secret& secret, const JsonObject& filter) {
-    const std::string key = text_at(filter, "Key");
+bool secret_matches_filter(const Secret& secret, const aws::secretsmanager::Filter& filter) {
+    const std::string& key = *filter.key;
     const bool any_case = key == "all" || key == "description";
     std::vector<std::string> texts;
     const auto offer = [&](std::string_view kind, const std::string& text) {
@@ -142,12 +158,12 @@ bool secret_matches_filter(const Secret& secret, const JsonObject& filter) {
     };
     offer("name", secret.name);
     offer("description", secret.description.value_or(""));
-    for (const SecretTag& tag : secret.tags.value_or(std::vector<SecretTag>())) {
-        offer("tag-key", tag.key.value_or(""));
-        offer("tag-value", tag.value.value_or(""));
+    for (const auto& tag : *secret.tags) {
+        offer("tag-key", *tag.key);
+        offer("tag-value", *tag.value);
     }
     bool asks = false, found = false;
-    for (const std::string& value : texts_at(filter, "Values")) {
+    for (const std::string& value : *filter.values) {
         const bool negated = value.starts_with('!');
         const std::string prefix = (any_case ? base::lower_case(value) : value).substr(negated ? 1 : 0);
         const bool begins =
@@ -159,57 +175,60 @@ bool secret_matches_filter(const Secret& secret, const JsonObject& filter) {
     return found || !asks;
 }
 
-JsonObject list_secrets(Call& call) {
-    JsonArray all;
+JsonObject list_secrets(Call& call, const aws::secretsmanager::ListSecrets& in) {
+    using aws::secretsmanager::SecretListEntry;
+    std::vector<SecretListEntry> all;
     for (const auto& entry : call.store().secrets_manager.secrets) {
         const Secret& secret = entry.second;
-        if (!secret.is_expired(call.now) && (!secret.deleted || flag_at(call.in, "IncludePlannedDeletion")) &&
-            std::ranges::all_of(array_at(call.in, "Filters"), [&](const Json& filter) {
-                return secret_matches_filter(secret, filter.as_object());
-            }))
-            all.push_back(secret_summary(call, secret));
+        if (!secret.is_expired(call.now) && (!secret.deleted || *in.include_planned_deletion) &&
+            std::ranges::all_of(*in.filters,
+                                [&](const auto& filter) { return secret_matches_filter(secret, filter); }))
+            all.push_back(secret_summary(secret, &SecretListEntry::secret_versions_to_stages));
     }
-    return call.page("SecretList", all);
+    return call.page(aws::secretsmanager::ListSecrets::Response{.secret_list = all});
 }
 
-JsonObject delete_secret(Call& call) {
+aws::secretsmanager::DeleteSecret::Response delete_secret(Call& call,
+                                                          const aws::secretsmanager::DeleteSecret& in) {
     constexpr base::TimestampMs day = 86'400'000;
-    const bool at_once = flag_at(call.in, "ForceDeleteWithoutRecovery");
-    if (at_once && call.in.contains("RecoveryWindowInDays"))
+    const bool at_once = *in.force_delete_without_recovery;
+    if (at_once && in.recovery_window_in_days.is_set())
         throw_api_error("InvalidParameterException",
                         "You can't use ForceDeleteWithoutRecovery in conjunction with RecoveryWindowInDays.");
-    Secret& secret = at_once ? any_secret_of(call) : secret_of(call);
-    const base::TimestampMs until = call.now + (at_once ? 0 : call.number("RecoveryWindowInDays", 30) * day);
-    JsonObject out = secret_names(secret);
-    out["DeletionDate"] = call.time(until);
+    Secret& secret = at_once ? any_secret_of(call, in.secret_id) : secret_of(call, in.secret_id);
+    const base::TimestampMs until = call.now + (at_once ? 0 : in.recovery_window_in_days.value_or(30) * day);
+    aws::secretsmanager::DeleteSecret::Response out{
+        .arn = secret.arn, .name = secret.name, .deletion_date = until};
     secret.deleted = call.now;
     secret.recoverable_until = until;
     if (at_once) call.store().secrets_manager.secrets.erase(std::string(secret.arn));
     return out;
 }
 
-JsonObject restore_secret(Call& call) {
-    Secret& secret = any_secret_of(call);
+aws::secretsmanager::RestoreSecret::Response restore_secret(Call& call,
+                                                            const aws::secretsmanager::RestoreSecret& in) {
+    Secret& secret = any_secret_of(call, in.secret_id);
     secret.deleted.reset();
     secret.recoverable_until.reset();
-    return secret_names(secret);
+    return {.arn = secret.arn, .name = secret.name};
 }
 
-JsonObject list_secret_versions(Call& call) {
-    const Secret& secret = any_secret_of(call);
-    JsonObject out = secret_names(secret);
-    JsonArray& versions = make_array_at(out, "Versions");
+aws::secretsmanager::ListSecretVersionIds::Response
+list_secret_versions(Call& call, const aws::secretsmanager::ListSecretVersionIds& in) {
+    const Secret& secret = any_secret_of(call, in.secret_id);
+    std::vector<aws::secretsmanager::SecretVersionsListEntry> versions;
     for (const auto& [stage, version] : staged_versions(secret))
-        versions.push_back(JsonObject{{"VersionId", version->id},
-                                      {"VersionStages", base::array_of({stage})},
-                                      {"CreatedDate", call.time(secret.created)}});
-    return out;
+        versions.push_back({.version_id = version->id,
+                            .version_stages = std::vector<std::string>{stage},
+                            .created_date = secret.created});
+    return {.versions = versions, .arn = secret.arn, .name = secret.name};
 }
 
-JsonObject move_version_stage(Call& call) {
-    Secret& secret = secret_of(call);
-    const std::string stage = call.text("VersionStage"), from = call.text("RemoveFromVersionId"),
-                      to = call.text("MoveToVersionId");
+aws::secretsmanager::UpdateSecretVersionStage::Response
+move_version_stage(Call& call, const aws::secretsmanager::UpdateSecretVersionStage& in) {
+    Secret& secret = secret_of(call, in.secret_id);
+    const std::string stage = in.version_stage, from = *in.remove_from_version_id,
+                      to = *in.move_to_version_id;
     if (stage == "AWSCURRENT" && from == secret.current.id && to == secret.previous.id && !to.empty())
         std::swap(secret.current, secret.previous);
     else if (stage == "AWSPREVIOUS" && from == secret.previous.id && to.empty())
@@ -217,63 +236,72 @@ JsonObject move_version_stage(Call& call) {
     else
         throw_api_error("InvalidParameterException",
                         "Riparium can only move AWSCURRENT to the previous version, or remove AWSPREVIOUS.");
-    return secret_names(secret);
+    return {.arn = secret.arn, .name = secret.name};
 }
 
-JsonObject get_secret_policy(Call& call) {
-    const Secret& secret = secret_of(call);
-    JsonObject out = secret_names(secret);
-    if (!secret.policy.empty()) out["ResourcePolicy"] = secret.policy;
+aws::secretsmanager::GetResourcePolicy::Response
+get_secret_policy(Call& call, const aws::secretsmanager::GetResourcePolicy& in) {
+    const Secret& secret = secret_of(call, in.secret_id);
+    aws::secretsmanager::GetResourcePolicy::Response out{.arn = secret.arn, .name = secret.name};
+    if (!secret.policy.empty()) out.resource_policy = secret.policy;
     return out;
 }
 
-JsonObject put_secret_policy(Call& call) {
-    const auto policy = iam::Policy::parse(call.text("ResourcePolicy"), iam::Policy::Kind::resource);
+aws::secretsmanager::PutResourcePolicy::Response
+put_secret_policy(Call& call, const aws::secretsmanager::PutResourcePolicy& in) {
+    const auto policy = iam::Policy::parse(in.resource_policy, iam::Policy::Kind::resource);
     if (!policy) throw_api_error("MalformedPolicyDocumentException", policy.error().detail);
     for (const iam::Statement& it : policy->statements)
-        if (flag_at(call.in, "BlockPublicPolicy") && it.allows && it.conditions.empty() &&
+        if (*in.block_public_policy && it.allows && it.conditions.empty() &&
             std::ranges::count(it.principals, "*") > 0)
             throw_api_error("PublicPolicyException", "The resource policy grants access to everyone.");
-    secret_of(call).policy = call.text("ResourcePolicy");
-    return secret_names(secret_of(call));
+    Secret& secret = secret_of(call, in.secret_id);
+    secret.policy = in.resource_policy;
+    return {.arn = secret.arn, .name = secret.name};
 }
 
-JsonObject delete_secret_policy(Call& call) {
-    secret_of(call).policy.clear();
-    return secret_names(secret_of(call));
+aws::secretsmanager::DeleteResourcePolicy::Response
+delete_secret_policy(Call& call, const aws::secretsmanager::DeleteResourcePolicy& in) {
+    Secret& secret = secret_of(call, in.secret_id);
+    secret.policy.clear();
+    return {.arn = secret.arn, .name = secret.name};
 }
 
-JsonObject tag_secret(Call& call) {
-    change_secret_tags(call, secret_of(call));
-    return {};
+void tag_secret(Call& call, const aws::secretsmanager::TagResource& in) {
+    change_secret_tags(call, secret_of(call, in.secret_id), in.tags, {});
+}
+
+void untag_secret(Call& call, const aws::secretsmanager::UntagResource& in) {
+    change_secret_tags(call, secret_of(call, in.secret_id), {}, in.tag_keys);
 }
 
 std::size_t random_below(std::size_t bound) {
     return base::load_be<std::uint64_t>(net::secure_random(8).data()) % bound;
 }
 
-JsonObject random_password(Call& call) {
-    std::string alphabet = flag_at(call.in, "IncludeSpace") ? " " : "", password;
-    const std::pair<const char*, std::string> types[] = {
-        {"ExcludeLowercase", "abcdefghijklmnopqrstuvwxyz"},
-        {"ExcludeUppercase", "ABCDEFGHIJKLMNOPQRSTUVWXYZ"},
-        {"ExcludeNumbers", "0123456789"},
-        {"ExcludePunctuation", R"(!"#$%&'()*+,-./:;<=>?@[\]^_`{|}~)"}};
-    const std::string excluded = call.text("ExcludeCharacters");
+aws::secretsmanager::GetRandomPassword::Response
+random_password(Call&, const aws::secretsmanager::GetRandomPassword& in) {
+    std::string alphabet = *in.include_space ? " " : "", password;
+    const std::pair<bool, std::string> types[] = {
+        {*in.exclude_lowercase, "abcdefghijklmnopqrstuvwxyz"},
+        {*in.exclude_uppercase, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"},
+        {*in.exclude_numbers, "0123456789"},
+        {*in.exclude_punctuation, R"(!"#$%&'()*+,-./:;<=>?@[\]^_`{|}~)"}};
+    const std::string excluded = *in.exclude_characters;
     const auto insert_one_of = [&](const std::string& characters) {
         password.insert(random_below(password.size() + 1), 1, characters[random_below(characters.size())]);
     };
-    for (auto [flag, characters] : types) {
+    for (auto [is_excluded, characters] : types) {
         std::erase_if(characters, [&](char c) { return excluded.find(c) != excluded.npos; });
-        if (flag_at(call.in, flag) || characters.empty()) continue;
+        if (is_excluded || characters.empty()) continue;
         alphabet += characters;
-        if (flag_at(call.in, "RequireEachIncludedType", true)) insert_one_of(characters);
+        if (in.require_each_included_type.value_or(true)) insert_one_of(characters);
     }
-    const auto length = static_cast<std::size_t>(call.number("PasswordLength", 32));
+    const auto length = static_cast<std::size_t>(in.password_length.value_or(32));
     if (alphabet.empty() || password.size() > length)
         throw_api_error("InvalidParameterException", "No password has this length and these characters.");
     while (password.size() < length) insert_one_of(alphabet);
-    return {{"RandomPassword", password}};
+    return {.random_password = password};
 }
 
 } // namespace
@@ -284,37 +312,27 @@ std::string secret_arn(const Call& call, const std::string& id) {
 }
 
 Service secretsmanager_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource new_secret{Resource::Type::secret, "Name"};
     constexpr Resource secret{Resource::Type::secret, "SecretId"};
-    const auto change = [](Call& call) { return change_secret(call, secret_of(call)); };
-    return {
-        "secretsmanager",
-        "InvalidParameterException",
-        {{"CreateSecret", aws_json, writes, needs("secretsmanager:CreateSecret", new_secret), create_secret},
-         {"UpdateSecret", aws_json, writes, needs("secretsmanager:UpdateSecret", secret), change},
-         {"PutSecretValue", aws_json, writes, needs("secretsmanager:PutSecretValue", secret), change},
-         {"GetSecretValue", aws_json, reads, needs("secretsmanager:GetSecretValue", secret), secret_value},
-         {"DescribeSecret", aws_json, reads, needs("secretsmanager:DescribeSecret", secret),
-          [](Call& call) { return secret_summary(call, any_secret_of(call)); }},
-         {"ListSecrets", aws_json, reads, needs("secretsmanager:ListSecrets", any_resource), list_secrets},
-         {"DeleteSecret", aws_json, writes, needs("secretsmanager:DeleteSecret", secret), delete_secret},
-         {"ListSecretVersionIds", aws_json, reads, needs("secretsmanager:ListSecretVersionIds", secret),
-          list_secret_versions},
-         {"UpdateSecretVersionStage", aws_json, writes,
-          needs("secretsmanager:UpdateSecretVersionStage", secret), move_version_stage},
-         {"GetResourcePolicy", aws_json, reads, needs("secretsmanager:GetResourcePolicy", secret),
-          get_secret_policy},
-         {"PutResourcePolicy", aws_json, writes, needs("secretsmanager:PutResourcePolicy", secret),
-          put_secret_policy},
-         {"DeleteResourcePolicy", aws_json, writes, needs("secretsmanager:DeleteResourcePolicy", secret),
-          delete_secret_policy},
-         {"TagResource", aws_json, writes, needs("secretsmanager:TagResource", secret), tag_secret},
-         {"UntagResource", aws_json, writes, needs("secretsmanager:UntagResource", secret), tag_secret},
-         {"GetRandomPassword", aws_json, reads, needs("secretsmanager:GetRandomPassword", any_resource),
-          random_password},
-         {"RestoreSecret", aws_json, writes, needs("secretsmanager:RestoreSecret", secret), restore_secret}}};
+    return {"secretsmanager",
+            "InvalidParameterException",
+            {{writes, needs("secretsmanager:CreateSecret", new_secret), create_secret},
+             {writes, needs("secretsmanager:UpdateSecret", secret), update_secret},
+             {writes, needs("secretsmanager:PutSecretValue", secret), put_secret_value},
+             {reads, needs("secretsmanager:GetSecretValue", secret), secret_value},
+             {reads, needs("secretsmanager:DescribeSecret", secret), describe_secret},
+             {reads, needs("secretsmanager:ListSecrets", any_resource), list_secrets},
+             {writes, needs("secretsmanager:DeleteSecret", secret), delete_secret},
+             {reads, needs("secretsmanager:ListSecretVersionIds", secret), list_secret_versions},
+             {writes, needs("secretsmanager:UpdateSecretVersionStage", secret), move_version_stage},
+             {reads, needs("secretsmanager:GetResourcePolicy", secret), get_secret_policy},
+             {writes, needs("secretsmanager:PutResourcePolicy", secret), put_secret_policy},
+             {writes, needs("secretsmanager:DeleteResourcePolicy", secret), delete_secret_policy},
+             {writes, needs("secretsmanager:TagResource", secret), tag_secret},
+             {writes, needs("secretsmanager:UntagResource", secret), untag_secret},
+             {reads, needs("secretsmanager:GetRandomPassword", any_resource), random_password},
+             {writes, needs("secretsmanager:RestoreSecret", secret), restore_secret}}};
 }
 
 } // namespace gateway

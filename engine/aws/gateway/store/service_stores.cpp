@@ -9,11 +9,6 @@ void SecretVersion::fields(base::JsonFields& f) {
     f.if_set("SecretString", value);
 }
 
-void SecretTag::fields(base::JsonFields& f) {
-    f("Key", key);
-    f("Value", value);
-}
-
 std::optional<ScramCredentials> Secret::scram_credentials() const {
     const auto login = base::parse_object(current.value);
     if (!login || !login->contains("username")) return std::nullopt;
@@ -26,7 +21,7 @@ void Secret::fields(base::JsonFields& f) {
     f("created", created);
     f("Description", description);
     f.if_set("KmsKeyId", kms_key);
-    f("Tags", tags);
+    f("Tags", tags.optional);
     current.fields(f);
     f.if_set("previous", previous);
     f.if_set("policy", policy);

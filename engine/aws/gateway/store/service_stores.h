@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/store/iam_store.h"
+#include "aws/types/secretsmanager.h"
 #include "base/clock.h"
 #include "base/json/fields.h"
 
@@ -19,13 +20,6 @@ struct SecretVersion {
     bool operator==(const SecretVersion&) const = default;
 };
 
-struct SecretTag {
-    std::optional<std::string> key, value;
-
-    void fields(base::JsonFields& f);
-    bool operator==(const SecretTag&) const = default;
-};
-
 struct ScramCredentials {
     std::string username, password;
 };
@@ -35,7 +29,7 @@ struct Secret {
     base::TimestampMs created = 0;
     std::optional<std::string> description;
     std::string kms_key; ///< Empty for the AWS managed key.
-    std::optional<std::vector<SecretTag>> tags;
+    aws::Member<std::vector<aws::secretsmanager::Tag>> tags;
     SecretVersion current, previous;
     std::string policy; ///< The resource policy, or empty.
     std::optional<base::TimestampMs> deleted, recoverable_until;
