@@ -1,4 +1,4 @@
-riparium_library(aws_types LINKS riparium_base PRIVATE_LINKS riparium_iam)
+riparium_library(aws_types LINKS riparium_pipelines_api PRIVATE_LINKS riparium_iam)
 
 find_package(Python3 REQUIRED)
 file(GLOB inputs CONFIGURE_DEPENDS write_headers.py "shapes/*.json") # The gateway depends on its models in the same way.

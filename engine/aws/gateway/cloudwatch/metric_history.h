@@ -4,7 +4,7 @@
 #pragma once
 
 #include "aws/gateway/cloudwatch/metric_query.h"
-#include "features/pipelines/status.h"
+#include "features/pipelines/api/status.h"
 
 #include <deque>
 

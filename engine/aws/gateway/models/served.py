@@ -296,5 +296,12 @@ RESPONSE_MEMBERS = {
         'NodeInfo': 'addedToClusterTime brokerNodeInfo controllerNodeInfo instanceType nodeARN nodeType'},
 
     'firehose': {'DestinationDescription': 'DestinationId S3DestinationDescription ExtendedS3DestinationDescription',
-                 'SourceDescription': 'DirectPutSourceDescription MSKSourceDescription'},
+                 'DataFormatConversionConfiguration': 'Enabled',
+                 'SourceDescription': 'DirectPutSourceDescription:DirectPutSourceConfiguration MSKSourceDescription'},
+    'lambda': {'EventSourceMappingConfiguration': '''
+        EventSourceArn SelfManagedEventSource Topics StartingPosition BatchSize MaximumBatchingWindowInSeconds MaximumRetryAttempts
+        MaximumRecordAgeInSeconds BisectBatchOnFunctionError FilterCriteria FunctionResponseTypes SourceAccessConfigurations
+        DestinationConfig KMSKeyArn ProvisionedPollerConfig MetricsConfig LoggingConfig UUID EventSourceMappingArn FunctionArn State
+        StateTransitionReason LastModified LastProcessingResult AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig
+        StartingPositionTimestamp'''},
 }

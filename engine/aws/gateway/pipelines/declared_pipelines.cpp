@@ -60,10 +60,8 @@ JsonObject declaration_of(const EventSourceMapping& mapping) {
 }
 
 JsonObject declaration_of(const DeliveryStream& stream) {
-    JsonObject source = stream.msk_source, destination = stream.destination;
+    JsonObject source = to_json(*stream.msk_source, aws::write_iso_time), destination = stream.destination;
     source.erase("MSKClusterARN");
-    if (source.contains("ReadFromTimestamp"))
-        source["ReadFromTimestamp"] = iam::iso_time(number_at(source, "ReadFromTimestamp"));
     rename_json_member(destination, "S3BackupDescription", "S3BackupConfiguration");
     JsonObject request{{"DeliveryStreamName", stream.name},
                        {"MSKSourceConfiguration", source},
@@ -153,7 +151,7 @@ DeclaredPipelines::DeclaredPipelines(AwsGateway& gateway, const std::string& arn
         if (mapping.settings.cluster_arn == arn)
             add(DeclaredType::mapping, declaration_of(mapping), uuid, mapping.arn);
     for (const auto& [stream_arn, stream] : store.firehose.streams)
-        if (text_at(stream.msk_source, "MSKClusterARN") == arn)
+        if (*stream.msk_source->msk_cluster_arn == arn)
             add(DeclaredType::firehose, declaration_of(stream), std::to_string(stream.version), stream_arn);
 }
 
@@ -299,13 +297,13 @@ void DeclaredPipelines::add_function(const JsonObject& request, const Account::C
     call->respond = [done](const JsonObject&, const ApiError* error) {
         done(!error, base::json_text(JsonObject{{"message", error ? error->message : ""}}));
     };
-    gateway_.run(call, [](Call& it) {
+    gateway_.run(call, [name = text_at(request, "name")](Call& it) {
         LocalFunction function;
         it.read(function);
         if (!function.role_arn.empty())
             function.role_arn = check_service_role(it, function.role_arn, "lambda.amazonaws.com",
-                                                   it.arn("lambda", "function:" + it.text("name")));
-        it.store().lambda.local_functions.emplace(it.text("name"), function);
+                                                   it.arn("lambda", "function:" + name));
+        it.store().lambda.local_functions.emplace(name, function);
         return JsonObject();
     });
 }

@@ -5,6 +5,7 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/types/pipeline_rules.h"
 #include "features/pipelines/firehose/delivery_worker.h"
 #include "features/pipelines/firehose/object_key.h"
 #include "kafka/iam/cluster_access.h"
@@ -25,9 +26,9 @@ pipelines::StreamIdentity stream_identity(const AwsGateway& gateway, const std::
     return {.name = stream.name,
             .arn = arn,
             .region = std::string(iam::region_of(arn)),
-            .cluster_arn = text_at(stream.msk_source, "MSKClusterARN"),
-            .topic = text_at(stream.msk_source, "TopicName"),
-            .group = stream.msk_source.empty() ? "" : fmt::format("firehose-{}-{}", stream.name, stream.id),
+            .cluster_arn = *stream.msk_source->msk_cluster_arn,
+            .topic = *stream.msk_source->topic_name,
+            .group = stream.msk_source.is_set() ? fmt::format("firehose-{}-{}", stream.name, stream.id) : "",
             .spool_folder = spools_folder(gateway) / stream.id};
 }
 
@@ -56,9 +57,8 @@ DeliveryProblem stream_denial(AwsGateway& gateway, const DeliveryStream& stream,
 DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream, const std::string& cluster) {
     using wire::AclOperation;
     using wire::ResourceType;
-    const std::string named_role = text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN"),
-                      role = effective_role(stream, named_role),
-                      topic = text_at(stream.msk_source, "TopicName");
+    const std::string named_role = *stream.msk_source->authentication_configuration->role_arn,
+                      role = effective_role(stream, named_role), topic = *stream.msk_source->topic_name;
     if (role.empty()) return {};
     const auto access = gateway.cluster_access(cluster);
     const base::Caller caller{{std::string(iam::principal_type), role_session_arn(role, "pipeline")},
@@ -75,7 +75,7 @@ DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream,
 /// On AWS, Firehose keeps its position itself, so its role has no permission to commit offsets. The role's
 /// permissions are therefore checked here, and the consumer group belongs to the service.
 void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines::DeliveryConfig& config) {
-    const std::string cluster = text_at(stream.msk_source, "MSKClusterARN");
+    const std::string cluster = *stream.msk_source->msk_cluster_arn;
     if (!gateway.store().msk.clusters.contains(cluster)) {
         config.cannot_read = {"MSK.ClusterNotFound", fmt::format("The cluster {} has been deleted.", cluster),
                               "Delete this stream, and create one for another cluster."};
@@ -98,9 +98,9 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
 
 StartingPositionQuery starting_position_of(const std::string& arn, const DeliveryStream& stream) {
     return {arn,
-            {text_at(stream.msk_source, "TopicName")},
-            number_at(stream.msk_source, "ReadFromTimestamp", stream.created),
-            !stream.msk_source.contains("ReadFromTimestamp")};
+            {*stream.msk_source->topic_name},
+            stream.msk_source->read_from_timestamp.value_or(stream.created).ms,
+            !stream.msk_source->read_from_timestamp.is_set()};
 }
 
 FirehoseReconciler::FirehoseReconciler(AwsGateway& gateway) : gateway_(gateway) {}
@@ -127,7 +127,7 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
         const pipelines::S3Output* target = config.settings->output(output);
         if (!target) continue;
         // A policy may allow only some prefixes, so it is evaluated for a key that could be written now.
-        const std::string bucket = "arn:aws:s3:::" + target->bucket,
+        const std::string bucket = aws::bucket_arn(target->bucket),
                           key = pipelines::object_key(*target, config.settings->time_zone,
                                                       {stream.name, stream.version, gateway_.now()});
         config.cannot_write[static_cast<std::size_t>(output)] = stream_denial(
@@ -141,7 +141,7 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
             stream_denial(gateway_, stream, transformation->role_arn, "Lambda.InvokeAccessDenied",
                           "lambda:InvokeFunction", transformation->function_arn);
     }
-    if (!stream.msk_source.empty()) add_msk_source(gateway_, stream, config);
+    if (stream.msk_source.is_set()) add_msk_source(gateway_, stream, config);
     return config;
 }
 
@@ -158,7 +158,7 @@ void FirehoseReconciler::reconcile() {
                 running.settings = settings.error();
         }
         pipelines::DeliveryConfig config = current_config(stream, running);
-        if (!stream.msk_source.empty() && !config.cannot_read) {
+        if (stream.msk_source.is_set() && !config.cannot_read) {
             const StartingPositionQuery query = starting_position_of(arn, stream);
             if (const auto failure =
                     running.start_lookup.poll(gateway_, config.connection, query, stream.start_offsets))
@@ -212,8 +212,8 @@ std::vector<pipelines::PipelineStatus> FirehoseReconciler::statuses() const {
         status.source = identity.cluster_arn;
         if (!identity.topic.empty()) status.topics = {identity.topic};
         status.group = identity.group;
-        status.target = fmt::format("s3://{}/{}", bucket.substr(bucket.rfind(':') + 1),
-                                    text_at(stream.destination, "Prefix"));
+        status.target =
+            fmt::format("s3://{}/{}", aws::bucket_name(bucket), text_at(stream.destination, "Prefix"));
     }
     return all;
 }
@@ -227,7 +227,7 @@ std::string FirehoseReconciler::problem(const std::string& stream_arn) const {
 base::Result<> FirehoseReconciler::put_records(const std::string& stream_arn,
                                                const std::vector<std::string>& records) {
     pipelines::DeliveryWorker* worker = worker_of(stream_arn);
-    if (!worker || !gateway_.store().firehose.streams.at(stream_arn).msk_source.empty())
+    if (!worker || gateway_.store().firehose.streams.at(stream_arn).msk_source.is_set())
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no Direct PUT stream {}. Create it.", stream_arn));
     return worker->put_records(records);

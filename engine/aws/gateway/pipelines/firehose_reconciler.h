@@ -3,7 +3,7 @@
 #pragma once
 
 #include "aws/gateway/pipelines/starting_position.h"
-#include "features/pipelines/status.h"
+#include "features/pipelines/api/status.h"
 
 #include <map>
 #include <memory>

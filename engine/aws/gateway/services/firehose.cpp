@@ -20,25 +20,24 @@ constexpr const char* firehose_destination_id = "destinationId-000000000001";
     throw_api_error("InvalidArgumentException", std::move(message));
 }
 
-std::string delivery_stream_arn(const Call& call) {
-    return call.arn("firehose", "deliverystream/" + call.text("DeliveryStreamName"));
+std::string delivery_stream_arn(const Call& call, const std::string& name) {
+    return call.arn("firehose", "deliverystream/" + name);
 }
 
-DeliveryStream& delivery_stream_of(const Call& call) {
-    DeliveryStream* stream = find_in(call.store().firehose.streams, delivery_stream_arn(call));
+DeliveryStream& delivery_stream_of(const Call& call, const std::string& name) {
+    DeliveryStream* stream = find_in(call.store().firehose.streams, delivery_stream_arn(call, name));
     if (!stream)
         throw_api_error("ResourceNotFoundException",
-                        fmt::format("Firehose {} under account {} not found.",
-                                    call.text("DeliveryStreamName"), iam::account_id));
+                        fmt::format("Firehose {} under account {} not found.", name, iam::account_id));
     return *stream;
 }
 
-std::string_view delivery_stream_type(const DeliveryStream& stream) {
-    return stream.msk_source.empty() ? "DirectPut" : "MSKAsSource";
+std::string delivery_stream_type(const DeliveryStream& stream) {
+    return stream.msk_source.is_set() ? "MSKAsSource" : "DirectPut";
 }
 
 void require_direct_put(const DeliveryStream& stream) {
-    if (!stream.msk_source.empty())
+    if (stream.msk_source.is_set())
         throw_invalid_argument("This operation is not permitted on the MSKAsSource stream type.");
 }
 
@@ -47,8 +46,8 @@ void add_stream_role(const Call& call, DeliveryStream& stream, const std::string
     if (role_arn.empty() && call.caller != iam::root_arn)
         throw_invalid_argument("The parameter RoleARN is required.");
     if (!role_arn.empty())
-        stream.roles[role_arn] =
-            check_service_role(call, role_arn, "firehose.amazonaws.com", delivery_stream_arn(call));
+        stream.roles[role_arn] = check_service_role(call, role_arn, "firehose.amazonaws.com",
+                                                    delivery_stream_arn(call, stream.name));
 }
 
 /// Replaces the members of an S3 destination's description that `changes` has, and adds the defaults.
@@ -90,40 +89,38 @@ void apply_destination(const Call& call, DeliveryStream& stream, const std::stri
     if (settings->transformation) add_stream_role(call, stream, settings->transformation->role_arn);
 }
 
-void apply_source(const Call& call, DeliveryStream& stream) {
-    const std::string type = call.text("DeliveryStreamType", "DirectPut");
-    if ((type != "DirectPut" && type != "MSKAsSource") ||
-        call.in.contains("KinesisStreamSourceConfiguration") ||
-        call.in.contains("DatabaseSourceConfiguration"))
+void apply_source(const Call& call, const aws::firehose::CreateDeliveryStream& in, DeliveryStream& stream) {
+    const std::string type = in.delivery_stream_type.value_or("DirectPut");
+    if ((type != "DirectPut" && type != "MSKAsSource") || in.kinesis_stream_source_configuration.is_set() ||
+        in.database_source_configuration.is_set())
         throw_invalid_argument("Riparium supports only the stream types MSKAsSource and DirectPut.");
-    if (call.in.contains("MSKSourceConfiguration") != (type == "MSKAsSource"))
+    if (in.msk_source_configuration.is_set() != (type == "MSKAsSource"))
         throw_invalid_argument(
             "Give MSKSourceConfiguration together with the DeliveryStreamType MSKAsSource.");
-    stream.direct_put = object_at(call.in, "DirectPutSourceConfiguration");
-    stream.msk_source = object_at(call.in, "MSKSourceConfiguration");
-    if (stream.msk_source.empty()) return;
-    reject_service_topic(text_at(stream.msk_source, "TopicName"), "InvalidArgumentException");
-    const std::string cluster = text_at(stream.msk_source, "MSKClusterARN");
+    stream.direct_put = in.direct_put_source_configuration;
+    call.read("MSKSourceConfiguration", stream.msk_source.optional);
+    if (!stream.msk_source.is_set()) return;
+    reject_service_topic(*stream.msk_source->topic_name, "InvalidArgumentException");
+    const std::string cluster = *stream.msk_source->msk_cluster_arn;
     if (!call.store().msk.clusters.contains(cluster))
         throw_invalid_argument(fmt::format("The MSK cluster {} does not exist.", cluster));
-    add_stream_role(call, stream, text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN"));
+    add_stream_role(call, stream, *stream.msk_source->authentication_configuration->role_arn);
 }
 
-void apply_stream_encryption(const Call& call, DeliveryStream& stream) {
+void apply_stream_encryption(DeliveryStream& stream,
+                             const aws::firehose::DeliveryStreamEncryptionConfigurationInput& given) {
     require_direct_put(stream);
-    stream.encryption = object_at(call.in, "DeliveryStreamEncryptionConfigurationInput");
-    stream.encryption.emplace("KeyType", "AWS_OWNED_CMK");
-    if (stream.encryption.contains("KeyARN") !=
-        (text_at(stream.encryption, "KeyType") == "CUSTOMER_MANAGED_CMK"))
+    stream.encryption.edit() = {.key_arn = given.key_arn,
+                                .key_type = given.key_type.value_or("AWS_OWNED_CMK")};
+    if (given.key_arn.is_set() != (*given.key_type == "CUSTOMER_MANAGED_CMK"))
         throw_invalid_argument("Give KeyARN together with the KeyType CUSTOMER_MANAGED_CMK.");
 }
 
-void apply_stream_tags(const Call& call, DeliveryStream& stream) {
+void apply_stream_tags(DeliveryStream& stream, const std::vector<aws::firehose::Tag>& tags) {
     constexpr std::size_t max_tags = 50;
-    for (const Json& tag : array_at(call.in, "Tags")) {
-        const std::string key = text_at(tag.as_object(), "Key");
-        if (key.starts_with("aws:")) throw_invalid_argument("A tag key cannot start with \"aws:\".");
-        stream.tags[key] = text_at(tag.as_object(), "Value");
+    for (const aws::firehose::Tag& tag : tags) {
+        if (tag.key->starts_with("aws:")) throw_invalid_argument("A tag key cannot start with \"aws:\".");
+        stream.tags[*tag.key] = *tag.value;
     }
     if (stream.tags.size() > max_tags)
         throw_api_error("LimitExceededException",
@@ -134,7 +131,7 @@ JsonObject store_new_stream(DeliveryStream stream, Call& call,
                             const std::optional<pipelines::StartOffsets>& start) {
     constexpr std::size_t max_streams = 100; // Each has a thread.
     auto& streams = call.store().firehose.streams;
-    const std::string arn = delivery_stream_arn(call);
+    const std::string arn = delivery_stream_arn(call, stream.name);
     if (streams.contains(arn))
         throw_api_error("ResourceInUseException", fmt::format("Firehose {} under accountId {} already exists",
                                                               stream.name, iam::account_id));
@@ -144,91 +141,89 @@ JsonObject store_new_stream(DeliveryStream stream, Call& call,
             fmt::format("An account can have at most {} streams. Delete one first.", max_streams));
     stream.start_offsets = start;
     streams[arn] = std::move(stream);
-    return {{"DeliveryStreamARN", arn}};
+    return call.encode(aws::firehose::CreateDeliveryStream::Response{.delivery_stream_arn = arn});
 }
 
-JsonObject create_delivery_stream(Call& call) {
+JsonObject create_delivery_stream(Call& call, const aws::firehose::CreateDeliveryStream& in) {
     DeliveryStream stream;
-    stream.name = call.text("DeliveryStreamName");
+    stream.name = in.delivery_stream_name;
     stream.id = random_uuid();
     stream.created = call.now;
-    apply_source(call, stream);
+    apply_source(call, in, stream);
     apply_destination(call, stream, "Configuration");
-    apply_stream_tags(call, stream);
-    if (call.in.contains("DeliveryStreamEncryptionConfigurationInput")) apply_stream_encryption(call, stream);
-    if (stream.msk_source.empty()) return store_new_stream(stream, call, std::nullopt);
-    return with_start_offsets(
-        call, msk_connection(call.gateway, text_at(stream.msk_source, "MSKClusterARN"), {}),
-        starting_position_of(delivery_stream_arn(call), stream), std::bind_front(store_new_stream, stream));
+    apply_stream_tags(stream, *in.tags);
+    if (const auto& encryption = in.delivery_stream_encryption_configuration_input; encryption.is_set())
+        apply_stream_encryption(stream, *encryption);
+    if (!stream.msk_source.is_set()) return store_new_stream(stream, call, std::nullopt);
+    return with_start_offsets(call, msk_connection(call.gateway, *stream.msk_source->msk_cluster_arn, {}),
+                              starting_position_of(delivery_stream_arn(call, stream.name), stream),
+                              std::bind_front(store_new_stream, stream));
 }
 
-JsonObject describe_delivery_stream(Call& call) {
-    const DeliveryStream& stream = delivery_stream_of(call);
-    JsonObject out{{"DeliveryStreamName", stream.name},
-                   {"DeliveryStreamARN", delivery_stream_arn(call)},
-                   {"DeliveryStreamStatus", "ACTIVE"},
-                   {"DeliveryStreamType", delivery_stream_type(stream)},
-                   {"DeliveryStreamEncryptionConfiguration", stream.encryption},
-                   {"VersionId", std::to_string(stream.version)},
-                   {"CreateTimestamp", call.time(stream.created)},
-                   {"HasMoreDestinations", false}};
-    make_at(out, "DeliveryStreamEncryptionConfiguration.Status") =
-        stream.encryption.empty() ? "DISABLED" : "ENABLED";
-    if (stream.updated != 0) out["LastUpdateTimestamp"] = call.time(stream.updated);
-    if (!stream.direct_put.empty()) make_at(out, "Source.DirectPutSourceDescription") = stream.direct_put;
-    if (JsonObject source = stream.msk_source; !source.empty()) {
-        const base::TimestampMs start = number_at(source, "ReadFromTimestamp", stream.created);
-        source["DeliveryStartTimestamp"] = call.time(start);
-        if (source.contains("ReadFromTimestamp")) source["ReadFromTimestamp"] = call.time(start);
-        make_at(out, "Source.MSKSourceDescription") = std::move(source);
+aws::firehose::DescribeDeliveryStream::Response
+describe_delivery_stream(Call& call, const aws::firehose::DescribeDeliveryStream& in) {
+    const DeliveryStream& stream = delivery_stream_of(call, in.delivery_stream_name);
+    const std::string arn = delivery_stream_arn(call, in.delivery_stream_name);
+    aws::firehose::DeliveryStreamDescription out{.delivery_stream_name = stream.name,
+                                                 .delivery_stream_arn = arn,
+                                                 .delivery_stream_status = "ACTIVE",
+                                                 .delivery_stream_encryption_configuration =
+                                                     stream.encryption,
+                                                 .delivery_stream_type = delivery_stream_type(stream),
+                                                 .version_id = std::to_string(stream.version),
+                                                 .create_timestamp = stream.created,
+                                                 .has_more_destinations = false};
+    out.delivery_stream_encryption_configuration.edit().status =
+        stream.encryption.is_set() ? "ENABLED" : "DISABLED";
+    if (stream.updated != 0) out.last_update_timestamp = stream.updated;
+    if (stream.direct_put.is_set()) out.source.edit().direct_put_source_description = stream.direct_put;
+    if (auto source = stream.msk_source.optional) {
+        source->delivery_start_timestamp = source->read_from_timestamp.value_or(stream.created);
+        out.source.edit().msk_source_description = source;
     }
-    JsonArray& destinations = make_array_at(out, "Destinations");
-    if (call.text("ExclusiveStartDestinationId") < firehose_destination_id)
-        destinations.push_back(
-            JsonObject{{"DestinationId", firehose_destination_id},
-                       {"ExtendedS3DestinationDescription", stream.destination},
-                       {"S3DestinationDescription",
-                        only(stream.destination,
-                             {"RoleARN", "BucketARN", "Prefix", "ErrorOutputPrefix", "BufferingHints",
-                              "CompressionFormat", "EncryptionConfiguration", "CloudWatchLoggingOptions"})}});
+    aws::firehose::DestinationDescription destination{.destination_id = firehose_destination_id};
+    // A destination that is damaged in account.json is still described, so that it can be updated.
+    (void)base::read_json(stream.destination, destination.s3_destination_description.edit(), {});
+    (void)base::read_json(stream.destination, destination.extended_s3_destination_description.edit(), {});
+    auto& destinations = out.destinations.edit();
+    if (*in.exclusive_start_destination_id < firehose_destination_id) destinations.push_back(destination);
     // As on AWS, a stream that cannot deliver stays ACTIVE.
-    if (const std::string problem = call.gateway.firehose().problem(delivery_stream_arn(call));
-        !problem.empty())
-        out["FailureDescription"] = {{"Type", "UNKNOWN_ERROR"}, {"Details", problem}};
-    return {{"DeliveryStreamDescription", std::move(out)}};
+    if (const std::string problem = call.gateway.firehose().problem(arn); !problem.empty())
+        out.failure_description.edit() = {.type = "UNKNOWN_ERROR", .details = problem};
+    return {.delivery_stream_description = std::move(out)};
 }
 
-/// Returns up to `Limit` items, and whether there are more.
-JsonObject firehose_page(const Call& call, const char* name, const char* more, JsonArray items,
-                         std::int64_t default_limit) {
-    const auto limit = static_cast<std::size_t>(call.number("Limit", default_limit));
-    const bool has_more = items.size() > limit;
-    if (has_more) items.resize(limit);
-    return {{name, std::move(items)}, {more, has_more}};
+/// Returns a response that consists of up to `limit` items, and whether there are more.
+template <class Response, class Item>
+Response firehose_page(std::vector<Item> items, std::int64_t limit) {
+    const bool has_more = std::ssize(items) > limit;
+    if (has_more) items.resize(static_cast<std::size_t>(limit));
+    return {std::move(items), has_more};
 }
 
-JsonObject list_delivery_streams(Call& call) {
-    JsonArray names;
+aws::firehose::ListDeliveryStreams::Response
+list_delivery_streams(Call& call, const aws::firehose::ListDeliveryStreams& in) {
+    std::vector<std::string> names;
     for (const auto& [arn, stream] : call.store().firehose.streams)
-        if (const std::string_view type = delivery_stream_type(stream);
-            iam::region_of(arn) == call.region && call.text("DeliveryStreamType", type) == type &&
-            stream.name > call.text("ExclusiveStartDeliveryStreamName"))
+        if (const std::string type = delivery_stream_type(stream);
+            iam::region_of(arn) == call.region && in.delivery_stream_type.value_or(type) == type &&
+            stream.name > *in.exclusive_start_delivery_stream_name)
             names.emplace_back(stream.name);
-    return firehose_page(call, "DeliveryStreamNames", "HasMoreDeliveryStreams", std::move(names), 10);
+    return firehose_page<aws::firehose::ListDeliveryStreams::Response>(names, in.limit.value_or(10));
 }
 
-JsonObject update_destination(Call& call) {
-    DeliveryStream& stream = delivery_stream_of(call);
-    if (call.text("CurrentDeliveryStreamVersionId") != std::to_string(stream.version))
+void update_destination(Call& call, const aws::firehose::UpdateDestination& in) {
+    DeliveryStream& stream = delivery_stream_of(call, in.delivery_stream_name);
+    if (in.current_delivery_stream_version_id != std::to_string(stream.version))
         throw_api_error("ConcurrentModificationException",
                         fmt::format("The current version of the stream {} is {}. Describe it and try again.",
                                     stream.name, stream.version));
-    if (call.text("DestinationId") != firehose_destination_id)
+    if (in.destination_id != firehose_destination_id)
         throw_invalid_argument(fmt::format("The stream's only destination is {}.", firehose_destination_id));
     // Anyone but the root must be allowed to use the source's role, because a change can redirect what it
     // reads.
-    if (!stream.msk_source.empty() && call.caller != iam::root_arn) {
-        const std::string role = text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN");
+    if (stream.msk_source.is_set() && call.caller != iam::root_arn) {
+        const std::string role = *stream.msk_source->authentication_configuration->role_arn;
         if (role.empty())
             throw_invalid_argument(
                 "The stream's source has no role, so only the account root can change the stream.");
@@ -237,107 +232,91 @@ JsonObject update_destination(Call& call) {
     apply_destination(call, stream, "Update");
     ++stream.version;
     stream.updated = call.now;
-    return {};
 }
 
-JsonObject delete_delivery_stream(Call& call) {
-    delivery_stream_of(call);
-    call.store().firehose.streams.erase(delivery_stream_arn(call));
-    return {};
+void delete_delivery_stream(Call& call, const aws::firehose::DeleteDeliveryStream& in) {
+    delivery_stream_of(call, in.delivery_stream_name);
+    call.store().firehose.streams.erase(delivery_stream_arn(call, in.delivery_stream_name));
 }
 
 /// Stores all of the records or none. Returns whether the stream reports them as encrypted.
-bool put_stream_records(const Call& call, std::span<const Json> items) {
+bool put_stream_records(const Call& call, const std::string& name,
+                        std::span<const aws::firehose::Record> items) {
     constexpr std::size_t max_batch_bytes = 4 << 20;
-    const DeliveryStream& stream = delivery_stream_of(call);
+    const DeliveryStream& stream = delivery_stream_of(call, name);
     require_direct_put(stream);
     std::vector<std::string> records;
     std::size_t bytes = 0;
-    for (const Json& item : items) {
-        const auto data = base::from_base64(item.at("Data").as_string());
+    for (const aws::firehose::Record& item : items) {
+        const auto data = base::from_base64(*item.data);
         bytes += records.emplace_back(base::as_text(data.value())).size();
     }
     if (bytes > max_batch_bytes) throw_invalid_argument("Records size exceeds 4 MB limit.");
-    if (const auto put = call.gateway.firehose().put_records(delivery_stream_arn(call), records); !put)
+    if (const auto put = call.gateway.firehose().put_records(delivery_stream_arn(call, name), records); !put)
         throw ApiError{503, "ServiceUnavailableException", put.error().detail, {}};
-    return !stream.encryption.empty();
+    return stream.encryption.is_set();
 }
 
-JsonObject put_firehose_record(Call& call) {
-    const bool encrypted = put_stream_records(call, {&call.in.at("Record"), 1});
-    return {{"RecordId", call.id}, {"Encrypted", encrypted}};
+aws::firehose::PutRecord::Response put_firehose_record(Call& call, const aws::firehose::PutRecord& in) {
+    const bool encrypted = put_stream_records(call, in.delivery_stream_name, {&in.record, 1});
+    return {.record_id = call.id, .encrypted = encrypted};
 }
 
-JsonObject put_firehose_record_batch(Call& call) {
-    const JsonArray& records = array_at(call.in, "Records");
-    const bool encrypted = put_stream_records(call, {records.data(), records.size()});
-    JsonArray responses;
-    while (responses.size() < records.size())
-        responses.push_back(JsonObject{{"RecordId", fmt::format("{}-{}", call.id, responses.size())}});
-    return {{"FailedPutCount", 0}, {"Encrypted", encrypted}, {"RequestResponses", std::move(responses)}};
+aws::firehose::PutRecordBatch::Response put_firehose_record_batch(Call& call,
+                                                                  const aws::firehose::PutRecordBatch& in) {
+    const bool encrypted = put_stream_records(call, in.delivery_stream_name, in.records);
+    std::vector<aws::firehose::PutRecordBatchResponseEntry> responses;
+    while (responses.size() < in.records.size())
+        responses.push_back({.record_id = fmt::format("{}-{}", call.id, responses.size())});
+    return {.failed_put_count = 0, .encrypted = encrypted, .request_responses = std::move(responses)};
 }
 
-JsonObject tag_delivery_stream(Call& call) {
-    apply_stream_tags(call, delivery_stream_of(call));
-    return {};
+void tag_delivery_stream(Call& call, const aws::firehose::TagDeliveryStream& in) {
+    apply_stream_tags(delivery_stream_of(call, in.delivery_stream_name), in.tags);
 }
 
-JsonObject untag_delivery_stream(Call& call) {
-    DeliveryStream& stream = delivery_stream_of(call);
-    for (const std::string& key : texts_at(call.in, "TagKeys")) stream.tags.erase(key);
-    return {};
+void untag_delivery_stream(Call& call, const aws::firehose::UntagDeliveryStream& in) {
+    DeliveryStream& stream = delivery_stream_of(call, in.delivery_stream_name);
+    for (const std::string& key : in.tag_keys) stream.tags.erase(key);
 }
 
-JsonObject list_delivery_stream_tags(Call& call) {
-    JsonArray tags;
-    for (const auto& [key, value] : delivery_stream_of(call).tags)
-        if (key > call.text("ExclusiveStartTagKey"))
-            tags.push_back(JsonObject{{"Key", key}, {"Value", value}});
-    return firehose_page(call, "Tags", "HasMoreTags", std::move(tags), 50);
+aws::firehose::ListTagsForDeliveryStream::Response
+list_delivery_stream_tags(Call& call, const aws::firehose::ListTagsForDeliveryStream& in) {
+    std::vector<aws::firehose::Tag> tags;
+    for (const auto& [key, value] : delivery_stream_of(call, in.delivery_stream_name).tags)
+        if (key > *in.exclusive_start_tag_key) tags.push_back({.key = key, .value = value});
+    return firehose_page<aws::firehose::ListTagsForDeliveryStream::Response>(tags, in.limit.value_or(50));
 }
 
-JsonObject start_stream_encryption(Call& call) {
-    apply_stream_encryption(call, delivery_stream_of(call));
-    return {};
+void start_stream_encryption(Call& call, const aws::firehose::StartDeliveryStreamEncryption& in) {
+    apply_stream_encryption(delivery_stream_of(call, in.delivery_stream_name),
+                            *in.delivery_stream_encryption_configuration_input);
 }
 
-JsonObject stop_stream_encryption(Call& call) {
-    delivery_stream_of(call).encryption.clear();
-    return {};
+void stop_stream_encryption(Call& call, const aws::firehose::StopDeliveryStreamEncryption& in) {
+    delivery_stream_of(call, in.delivery_stream_name).encryption = {};
 }
 
 } // namespace
 
 Service firehose_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource stream{Resource::Type::delivery_stream, "DeliveryStreamName"};
     // The two Put operations write to the stream's spool, and only read the account store.
     return {"firehose",
             "InvalidArgumentException",
-            {{"CreateDeliveryStream", aws_json, writes, needs("firehose:CreateDeliveryStream", stream),
-              create_delivery_stream},
-             {"DescribeDeliveryStream", aws_json, reads, needs("firehose:DescribeDeliveryStream", stream),
-              describe_delivery_stream},
-             {"ListDeliveryStreams", aws_json, reads, needs("firehose:ListDeliveryStreams", any_resource),
-              list_delivery_streams},
-             {"UpdateDestination", aws_json, writes, needs("firehose:UpdateDestination", stream),
-              update_destination},
-             {"DeleteDeliveryStream", aws_json, writes, needs("firehose:DeleteDeliveryStream", stream),
-              delete_delivery_stream},
-             {"PutRecord", aws_json, reads, needs("firehose:PutRecord", stream), put_firehose_record},
-             {"PutRecordBatch", aws_json, reads, needs("firehose:PutRecordBatch", stream),
-              put_firehose_record_batch},
-             {"TagDeliveryStream", aws_json, writes, needs("firehose:TagDeliveryStream", stream),
-              tag_delivery_stream},
-             {"UntagDeliveryStream", aws_json, writes, needs("firehose:UntagDeliveryStream", stream),
-              untag_delivery_stream},
-             {"ListTagsForDeliveryStream", aws_json, reads,
-              needs("firehose:ListTagsForDeliveryStream", stream), list_delivery_stream_tags},
-             {"StartDeliveryStreamEncryption", aws_json, writes,
-              needs("firehose:StartDeliveryStreamEncryption", stream), start_stream_encryption},
-             {"StopDeliveryStreamEncryption", aws_json, writes,
-              needs("firehose:StopDeliveryStreamEncryption", stream), stop_stream_encryption}}};
+            {{writes, needs("firehose:CreateDeliveryStream", stream), create_delivery_stream},
+             {reads, needs("firehose:DescribeDeliveryStream", stream), describe_delivery_stream},
+             {reads, needs("firehose:ListDeliveryStreams", any_resource), list_delivery_streams},
+             {writes, needs("firehose:UpdateDestination", stream), update_destination},
+             {writes, needs("firehose:DeleteDeliveryStream", stream), delete_delivery_stream},
+             {reads, needs("firehose:PutRecord", stream), put_firehose_record},
+             {reads, needs("firehose:PutRecordBatch", stream), put_firehose_record_batch},
+             {writes, needs("firehose:TagDeliveryStream", stream), tag_delivery_stream},
+             {writes, needs("firehose:UntagDeliveryStream", stream), untag_delivery_stream},
+             {reads, needs("firehose:ListTagsForDeliveryStream", stream), list_delivery_stream_tags},
+             {writes, needs("firehose:StartDeliveryStreamEncryption", stream), start_stream_encryption},
+             {writes, needs("firehose:StopDeliveryStreamEncryption", stream), stop_stream_encryption}}};
 }
 
 } // namespace gateway

@@ -8,6 +8,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/types/pipeline_rules.h"
 #include "features/pipelines/lambda/event_filter.h"
 #include "kafka/iam/cluster_access.h"
 #include "kafka/iam/sigv4.h"
@@ -18,9 +19,6 @@
 namespace gateway {
 namespace {
 
-constexpr std::string_view managed_config = "AmazonManagedKafkaEventSourceConfig";
-constexpr std::string_view self_managed_config = "SelfManagedKafkaEventSourceConfig";
-
 [[noreturn]] void throw_invalid_mapping(std::string message) {
     throw_api_error("InvalidParameterValueException", std::move(message));
 }
@@ -29,14 +27,10 @@ std::string uuid_of(const std::string& mapping_arn) {
     return mapping_arn.substr(mapping_arn.rfind(':') + 1);
 }
 
-bool is_visible(const Call& call, const EventSourceMapping& mapping) {
-    return call.by_owner || iam::region_of(mapping.arn) == call.region;
-}
-
-EventSourceMapping& mapping_of(const Call& call) {
-    const std::string resource = call.text("Resource");
-    EventSourceMapping* mapping = find_in(call.store().lambda.mappings, call.text("UUID", uuid_of(resource)));
-    if (!mapping || !is_visible(call, *mapping) || (!resource.empty() && resource != mapping->arn))
+/// If `arn` is given, it must be the mapping's.
+EventSourceMapping& mapping_of(const Call& call, const std::string& uuid, const std::string& arn = {}) {
+    EventSourceMapping* mapping = find_in(call.store().lambda.mappings, uuid);
+    if (!mapping || !call.is_in_region(mapping->arn) || (!arn.empty() && arn != mapping->arn))
         throw ApiError{404, "ResourceNotFoundException", "The resource you requested does not exist.", {}};
     return *mapping;
 }
@@ -56,19 +50,22 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
     const MappingReconciler& mappings = call.gateway.mappings();
     const std::string uuid = uuid_of(mapping.arn);
     JsonObject out = to_json(mapping.settings);
-    base::merge(out, {{"UUID", uuid},
-                      {"EventSourceMappingArn", mapping.arn},
-                      {"FunctionArn", mapping.function_arn},
-                      {"State", state.empty() ? mappings.state(uuid) : std::string(state)},
-                      {"StateTransitionReason", "USER_INITIATED"},
-                      {"LastModified", static_cast<double>(mapping.modified) / 1000},
-                      {"LastProcessingResult", mappings.monitor(uuid)->last_result()}});
+    const aws::lambda::EventSourceMappingConfiguration status{
+        .uuid = uuid,
+        .event_source_mapping_arn = mapping.arn,
+        .function_arn = mapping.function_arn,
+        .state = state.empty() ? mappings.state(uuid) : std::string(state),
+        .state_transition_reason = "USER_INITIATED",
+        .last_modified = mapping.modified,
+        .last_processing_result = mappings.monitor(uuid)->last_result()};
+    base::merge(out, to_json(status, aws::write_epoch_seconds));
     JsonObject config{{"ConsumerGroupId", mapping.group}};
     if (!mapping.schema_registry.uri.empty())
         config["SchemaRegistryConfig"] = to_json(mapping.schema_registry);
-    out[mapping.settings.cluster_arn.empty() ? self_managed_config : managed_config] = std::move(config);
+    out[mapping.settings.cluster_arn.empty() ? "SelfManagedKafkaEventSourceConfig"
+                                             : "AmazonManagedKafkaEventSourceConfig"] = std::move(config);
     if (mapping.settings.starting_position == "AT_TIMESTAMP")
-        out["StartingPositionTimestamp"] = static_cast<double>(mapping.start_ms) / 1000;
+        out["StartingPositionTimestamp"] = aws::write_epoch_seconds(mapping.start_ms);
     return out;
 }
 
@@ -125,9 +122,9 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
         call.add_note(
             "The mapping has no on-failure destination, so it keeps retrying where AWS would discard "
             "the records.");
-    if (!settings.provisioned_pollers.empty() ||
-        !(gives_up || to_kafka || settings.bisect == true || !settings.response_types.empty()))
-        return;
+    const aws::MappingErrorHandling handling{settings.max_retries.value_or(-1), age, settings.bisect == true,
+                                             !settings.response_types.empty(), destination};
+    if (!settings.provisioned_pollers.empty() || !handling.required_pollers()) return;
     const std::string message =
         "On AWS, retry limits, bisecting, partial batch responses and Kafka destinations "
         "need provisioned mode. Add a ProvisionedPollerConfig.";
@@ -149,9 +146,9 @@ void require_local_or_root(const Call& call, std::string_view target, std::strin
 }
 
 /// An empty structure removes the registry.
-void apply_registry_config(const Call& call, const Json& given, EventSourceMapping& mapping) {
+void apply_registry_config(const Call& call, const JsonObject& given, EventSourceMapping& mapping) {
     SchemaRegistryConfig& config = mapping.schema_registry = {};
-    if (given.as_object().empty()) return;
+    if (given.empty()) return;
     call.require_valid(base::read_json(given, config, "SchemaRegistryConfig"));
     call.require_valid(check_registry_config(config));
     if (!config.is_glue()) require_local_or_root(call, "a schema registry URL", "a Glue registry");
@@ -163,32 +160,34 @@ void apply_registry_config(const Call& call, const Json& given, EventSourceMappi
 }
 
 /// Applies the members that CreateEventSourceMapping and UpdateEventSourceMapping share.
-void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
+template <class Request>
+void apply_mapping_request(const Call& call, const Request& in, EventSourceMapping& mapping) {
     MappingSettings& settings = mapping.settings;
     // A structure replaces the old one, so an empty one removes it.
-    if (call.in.contains("FilterCriteria")) settings.filters.clear();
-    if (call.in.contains("DestinationConfig")) settings.destination.clear();
-    if (call.in.contains("ProvisionedPollerConfig")) settings.provisioned_pollers.clear();
+    if (in.filter_criteria.is_set()) settings.filters.clear();
+    if (in.destination_config.is_set()) settings.destination.clear();
+    if (in.provisioned_poller_config.is_set()) settings.provisioned_pollers.clear();
     call.read(settings);
     if (array_at(settings.metrics, "Metrics").empty()) settings.metrics.clear();
-    mapping.enabled = flag_at(call.in, "Enabled", mapping.enabled);
+    mapping.enabled = in.enabled.value_or(mapping.enabled);
     mapping.modified = call.now;
 
-    const JsonObject& config =
-        object_at(call.in, settings.cluster_arn.empty() ? self_managed_config : managed_config);
-    if (call.in.contains(settings.cluster_arn.empty() ? managed_config : self_managed_config))
+    const auto& msk = in.amazon_managed_kafka_event_source_config;
+    const auto& self_managed = in.self_managed_kafka_event_source_config;
+    if (settings.cluster_arn.empty() ? msk.is_set() : self_managed.is_set())
         throw_invalid_mapping("The Kafka configuration is for the other type of event source.");
-    if (text_at(config, "ConsumptionMode") == "Queue")
+    if (*self_managed->consumption_mode == "Queue")
         throw_invalid_mapping("Riparium does not support the consumption mode Queue.");
-    if (const Json* registry = config.if_contains("SchemaRegistryConfig"))
-        apply_registry_config(call, *registry, mapping);
-    if (mapping.group.empty()) mapping.group = text_at(config, "ConsumerGroupId", uuid_of(mapping.arn));
+    const auto& registry = msk.is_set() ? msk->schema_registry_config : self_managed->schema_registry_config;
+    if (registry.is_set()) apply_registry_config(call, to_json(*registry), mapping);
+    const auto& group = msk.is_set() ? msk->consumer_group_id : self_managed->consumer_group_id;
+    if (mapping.group.empty()) mapping.group = group.value_or(uuid_of(mapping.arn));
     if (base::is_service_topic(mapping.group))
         throw_invalid_mapping(
             "The ConsumerGroupId is reserved for one of Riparium's services. Choose another.");
-    if (text_at(config, "ConsumerGroupId", mapping.group) != mapping.group)
+    if (group.value_or(mapping.group) != mapping.group)
         throw_invalid_mapping("The ConsumerGroupId cannot be changed. Create another mapping.");
-    if (!text_at(call.in, "DestinationConfig.OnSuccess.Destination").empty())
+    if (!in.destination_config->on_success->destination->empty())
         throw_invalid_mapping("An event source mapping cannot have an on-success destination.");
 
     if (settings.filters.size() > 10) throw_invalid_mapping("A mapping can have at most 10 filter patterns.");
@@ -255,25 +254,25 @@ JsonObject with_function_role(Call& call, const std::string& arn,
     return {};
 }
 
-void check_event_source(const Call& call) {
-    const std::string source = call.text("EventSourceArn");
-    if (source.empty() ==
-        texts_at(call.in, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS").empty())
+void check_event_source(const Call& call, const aws::lambda::CreateEventSourceMapping& in) {
+    const std::string& source = *in.event_source_arn;
+    auto endpoints = *in.self_managed_event_source->endpoints;
+    if (source.empty() == endpoints["KAFKA_BOOTSTRAP_SERVERS"].empty())
         throw_invalid_mapping(
             "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
     if (source.empty()) require_local_or_root(call, "self-managed Kafka", "an EventSourceArn");
     if (!source.empty() && !call.store().msk.clusters.contains(source))
         throw_invalid_mapping(
             fmt::format("The event source {} is not an MSK cluster of this account.", source));
-    for (const char* member : {"Topics", "StartingPosition"})
-        if (!call.in.contains(member))
-            throw_invalid_mapping(fmt::format("A Kafka event source needs the parameter {}.", member));
-    if ((call.text("StartingPosition") == "AT_TIMESTAMP") != call.in.contains("StartingPositionTimestamp"))
+    if (!in.topics.is_set()) throw_invalid_mapping("A Kafka event source needs the parameter Topics.");
+    if (!in.starting_position.is_set())
+        throw_invalid_mapping("A Kafka event source needs the parameter StartingPosition.");
+    if ((*in.starting_position == "AT_TIMESTAMP") != in.starting_position_timestamp.is_set())
         throw_invalid_mapping("StartingPositionTimestamp must be given with AT_TIMESTAMP, and only then.");
 }
 
-void add_mapping_tags(const Call& call, EventSourceMapping& mapping) {
-    call.read("Tags", mapping.tags);
+void add_mapping_tags(EventSourceMapping& mapping, const std::map<std::string, std::string>& tags) {
+    for (const auto& [key, value] : tags) mapping.tags[key] = value;
     try {
         check_tags(mapping.tags);
     } catch (const ApiError& error) {
@@ -294,17 +293,17 @@ JsonObject store_new_mapping(const EventSourceMapping& mapping, const std::strin
     return describe_mapping(call, stored, "Creating");
 }
 
-JsonObject create_mapping(Call& call) {
-    check_event_source(call);
-    const std::string name = call.text("FunctionName");
-    if (const std::string arn = call.text("EventSourceArn", name); call.by_owner && arn.starts_with("arn:"))
+JsonObject create_mapping(Call& call, const aws::lambda::CreateEventSourceMapping& in) {
+    check_event_source(call, in);
+    if (const std::string arn = in.event_source_arn.value_or(in.function_name);
+        call.by_owner && arn.starts_with("arn:"))
         call.region = iam::region_of(arn);
     EventSourceMapping mapping{.arn = call.arn("lambda", "event-source-mapping:" + random_uuid()),
-                               .function_arn = full_function_arn(name, call.region)};
-    apply_mapping_request(call, mapping);
-    add_mapping_tags(call, mapping);
+                               .function_arn = full_function_arn(in.function_name, call.region)};
+    apply_mapping_request(call, in, mapping);
+    add_mapping_tags(mapping, *in.tags);
     mapping.start_ms =
-        mapping.settings.starting_position == "LATEST" ? call.now : call.number("StartingPositionTimestamp");
+        mapping.settings.starting_position == "LATEST" ? call.now : in.starting_position_timestamp->ms;
     return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
         return with_start_offsets(again, mapping_connection(again.gateway, mapping.settings, role),
                                   starting_position_of(mapping),
@@ -312,10 +311,10 @@ JsonObject create_mapping(Call& call) {
     });
 }
 
-JsonObject apply_mapping_update(Call& call) {
-    EventSourceMapping& mapping = mapping_of(call);
+JsonObject apply_mapping_update(Call& call, const aws::lambda::UpdateEventSourceMapping& in) {
+    EventSourceMapping& mapping = mapping_of(call, in.uuid);
     const bool was_enabled = mapping.enabled;
-    apply_mapping_request(call, mapping);
+    apply_mapping_request(call, in, mapping);
     check_unique(call, mapping);
     return describe_mapping(call, mapping,
                             mapping.enabled == was_enabled ? "Updating"
@@ -323,35 +322,34 @@ JsonObject apply_mapping_update(Call& call) {
                                                            : "Disabling");
 }
 
-JsonObject update_mapping(Call& call) {
-    const EventSourceMapping& mapping = mapping_of(call);
+JsonObject update_mapping(Call& call, const aws::lambda::UpdateEventSourceMapping& in) {
+    const EventSourceMapping& mapping = mapping_of(call, in.uuid);
     const std::string arn =
-        full_function_arn(call.text("FunctionName", mapping.function_arn), iam::region_of(mapping.arn));
+        full_function_arn(in.function_name.value_or(mapping.function_arn), iam::region_of(mapping.arn));
     // Anyone but the root must be allowed to use the role, because a change can redirect what it reads.
-    const bool only_switches = call.in.size() == 2 && call.in.contains("Enabled");
+    const bool only_switches = call.in.size() == 2 && in.enabled.is_set();
     if (arn == mapping.function_arn && (call.caller == iam::root_arn || only_switches))
-        return apply_mapping_update(call);
-    return with_function_role(call, arn, [arn](Call& again, const std::string& role) {
-        mapping_of(again).function_arn = arn;
-        mapping_of(again).role_arn = role;
-        return apply_mapping_update(again);
+        return apply_mapping_update(call, in);
+    return with_function_role(call, arn, [arn, in](Call& again, const std::string& role) {
+        mapping_of(again, in.uuid).function_arn = arn;
+        mapping_of(again, in.uuid).role_arn = role;
+        return apply_mapping_update(again, in);
     });
 }
 
-JsonObject get_mapping(Call& call) {
-    return describe_mapping(call, mapping_of(call));
+JsonObject get_mapping(Call& call, const aws::lambda::GetEventSourceMapping& in) {
+    return describe_mapping(call, mapping_of(call, in.uuid));
 }
 
-JsonObject delete_mapping(Call& call) {
-    JsonObject out = describe_mapping(call, mapping_of(call), "Deleting");
-    call.store().lambda.mappings.erase(call.text("UUID"));
+JsonObject delete_mapping(Call& call, const aws::lambda::DeleteEventSourceMapping& in) {
+    JsonObject out = describe_mapping(call, mapping_of(call, in.uuid), "Deleting");
+    call.store().lambda.mappings.erase(in.uuid);
     return out;
 }
 
 /// Adds the emulator's mappings, which are from SQS, Kinesis and DynamoDB, and defers the response.
-JsonObject with_upstream_mappings(Call& call, JsonObject out) {
+JsonObject with_upstream_mappings(Call& call, const std::string& function, JsonObject out) {
     Upstream& upstream = call.gateway.upstream();
-    const std::string function = call.text("FunctionName");
     upstream.run_in_background([self = call.shared_from_this(), aws = upstream.client(call.region), function,
                                 out](const std::stop_token& stop) -> Upstream::Continuation {
         const std::string path = "/2015-03-31/event-source-mappings?MaxItems=10000" +
@@ -375,65 +373,57 @@ JsonObject with_upstream_mappings(Call& call, JsonObject out) {
 }
 
 /// The marker is the UUID of the next mapping.
-JsonObject list_mappings(Call& call) {
+JsonObject list_mappings(Call& call, const aws::lambda::ListEventSourceMappings& in) {
     const auto& mappings = call.store().lambda.mappings;
     JsonArray page;
     JsonObject out;
-    for (auto it = mappings.lower_bound(call.text("Marker")); it != mappings.end() && out.empty(); ++it) {
+    for (auto it = mappings.lower_bound(*in.marker); it != mappings.end() && out.empty(); ++it) {
         const EventSourceMapping& mapping = it->second;
-        const std::string function = call.text("FunctionName", mapping.function_arn);
-        if (!is_visible(call, mapping) ||
-            call.text("EventSourceArn", mapping.settings.cluster_arn) != mapping.settings.cluster_arn ||
+        const std::string function = in.function_name.value_or(mapping.function_arn);
+        if (!call.is_in_region(mapping.arn) ||
+            in.event_source_arn.value_or(mapping.settings.cluster_arn) != mapping.settings.cluster_arn ||
             full_function_arn(function, iam::region_of(mapping.arn)) != mapping.function_arn)
             continue;
-        if (std::ssize(page) < call.number("MaxItems", 100))
+        if (std::ssize(page) < in.max_items.value_or(100))
             page.push_back(describe_mapping(call, mapping));
         else
             out["NextMarker"] = it->first;
     }
     out["EventSourceMappings"] = std::move(page);
-    if (out.contains("NextMarker") || call.in.contains("EventSourceArn") || call.by_owner ||
+    if (out.contains("NextMarker") || in.event_source_arn.is_set() || call.by_owner ||
         !call.gateway.upstream().may_have_resources())
         return out;
-    return with_upstream_mappings(call, std::move(out));
+    return with_upstream_mappings(call, *in.function_name, std::move(out));
 }
 
-JsonObject list_mapping_tags(Call& call) {
-    return {{"Tags", to_json(mapping_of(call).tags)}};
+aws::lambda::ListTags::Response list_mapping_tags(Call& call, const aws::lambda::ListTags& in) {
+    return {.tags = mapping_of(call, uuid_of(in.resource), in.resource).tags};
 }
 
-JsonObject tag_mapping(Call& call) {
-    add_mapping_tags(call, mapping_of(call));
-    return {};
+void tag_mapping(Call& call, const aws::lambda::TagResource& in) {
+    add_mapping_tags(mapping_of(call, uuid_of(in.resource), in.resource), in.tags);
 }
 
-JsonObject untag_mapping(Call& call) {
-    EventSourceMapping& mapping = mapping_of(call);
-    for (const std::string& key : texts_at(call.in, "tagKeys")) mapping.tags.erase(key);
-    return {};
+void untag_mapping(Call& call, const aws::lambda::UntagResource& in) {
+    EventSourceMapping& mapping = mapping_of(call, uuid_of(in.resource), in.resource);
+    for (const std::string& key : in.tag_keys) mapping.tags.erase(key);
 }
 
 } // namespace
 
 Service lambda_service() {
-    using enum Protocols;
     using enum Effect;
     constexpr Resource mapping{Resource::Type::mapping, "UUID"}, tagged{Resource::Type::arn, "Resource"};
     return {"lambda",
             "InvalidParameterValueException",
-            {{"CreateEventSourceMapping", rest_json, writes,
-              needs("lambda:CreateEventSourceMapping", any_resource), create_mapping},
-             {"GetEventSourceMapping", rest_json, reads, needs("lambda:GetEventSourceMapping", mapping),
-              get_mapping},
-             {"ListEventSourceMappings", rest_json, reads,
-              needs("lambda:ListEventSourceMappings", any_resource), list_mappings},
-             {"UpdateEventSourceMapping", rest_json, writes,
-              needs("lambda:UpdateEventSourceMapping", mapping), update_mapping},
-             {"DeleteEventSourceMapping", rest_json, writes,
-              needs("lambda:DeleteEventSourceMapping", mapping), delete_mapping},
-             {"ListTags", rest_json, reads, needs("lambda:ListTags", tagged), list_mapping_tags},
-             {"TagResource", rest_json, writes, needs("lambda:TagResource", tagged), tag_mapping},
-             {"UntagResource", rest_json, writes, needs("lambda:UntagResource", tagged), untag_mapping}}};
+            {{writes, needs("lambda:CreateEventSourceMapping", any_resource), create_mapping},
+             {reads, needs("lambda:GetEventSourceMapping", mapping), get_mapping},
+             {reads, needs("lambda:ListEventSourceMappings", any_resource), list_mappings},
+             {writes, needs("lambda:UpdateEventSourceMapping", mapping), update_mapping},
+             {writes, needs("lambda:DeleteEventSourceMapping", mapping), delete_mapping},
+             {reads, needs("lambda:ListTags", tagged), list_mapping_tags},
+             {writes, needs("lambda:TagResource", tagged), tag_mapping},
+             {writes, needs("lambda:UntagResource", tagged), untag_mapping}}};
 }
 
 } // namespace gateway

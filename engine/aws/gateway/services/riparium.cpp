@@ -343,17 +343,16 @@ aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::rip
 }
 
 /// Lists the pipelines of all regions.
-JsonObject describe_pipelines(Call& call) {
-    JsonArray all;
-    for (const auto& statuses : {call.gateway.mappings().statuses(), call.gateway.firehose().statuses()})
-        for (const pipelines::PipelineStatus& status : statuses) all.push_back(to_json(status));
-    return {{"pipelines", std::move(all)}};
+aws::riparium::DescribePipelines::Response describe_pipelines(Call& call,
+                                                              const aws::riparium::DescribePipelines&) {
+    std::vector<pipelines::PipelineStatus> all = call.gateway.mappings().statuses();
+    std::ranges::move(call.gateway.firehose().statuses(), std::back_inserter(all));
+    return {.pipelines = std::move(all)};
 }
 
 } // namespace
 
 Service riparium_service() {
-    using enum Protocols;
     using enum Effect;
     Service service{"riparium",
                     "ValidationException",
@@ -364,7 +363,7 @@ Service riparium_service() {
                      {writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
                      {writes, needs("riparium:RestartCluster", cluster_resource), restart_cluster},
                      {reads, needs("riparium:ListIdentities", any_resource), list_all_identities},
-                     {"DescribePipelines", aws_json, reads, needs("riparium:DescribePipelines", any_resource),
+                     {reads, needs("riparium:DescribePipelines", any_resource),
                       describe_pipelines},
                      {reads, needs("riparium:CheckPolicy", any_resource), check_policy},
                      {reads, needs("riparium:GetPolicyTemplate", cluster_resource), policy_template},

@@ -6,6 +6,7 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/types/riparium.h"
 #include "base/utf8.h"
 #include "kafka/iam/cluster_access.h"
 
@@ -25,7 +26,8 @@ namespace {
 
 /// Over HTTP, the owner proves itself by having approved the command or the URL, which takes write access to
 /// the user's state folder. No access key is enough, because a command runs outside the emulated account.
-JsonObject put_local_function(Call& call) {
+aws::riparium::PutLocalFunction::Response put_local_function(Call& call,
+                                                             const aws::riparium::PutLocalFunction& in) {
     LocalFunction function;
     call.read(function);
     if (function.command.empty() == function.url.empty() || function.command.find('\0') != std::string::npos)
@@ -38,45 +40,44 @@ JsonObject put_local_function(Call& call) {
     const api::Approval approval = local_function_approval(call.gateway.options().folder, function);
     if (!call.by_owner && (call.caller != iam::root_arn || !approvals.contains(approval)))
         deny_local_function();
-    const std::string arn = call.arn("lambda", "function:" + call.text("name"));
+    const std::string arn = call.arn("lambda", "function:" + in.name);
     if (!function.role_arn.empty())
         function.role_arn = check_service_role(call, function.role_arn, "lambda.amazonaws.com", arn);
-    call.store().lambda.local_functions[call.text("name")] = function;
+    call.store().lambda.local_functions[in.name] = function;
     approvals.grant(approval);
-    return {{"arn", arn}};
+    return {.arn = arn};
 }
 
-JsonObject delete_local_function(Call& call) {
+void delete_local_function(Call& call, const aws::riparium::DeleteLocalFunction& in) {
     if (call.caller != iam::root_arn) deny_local_function();
-    if (call.store().lambda.local_functions.erase(call.text("name")) == 0)
-        throw_api_error("ResourceNotFoundException",
-                        fmt::format("There is no local function {}.", call.text("name")));
-    return {};
+    if (call.store().lambda.local_functions.erase(in.name) == 0)
+        throw_api_error("ResourceNotFoundException", fmt::format("There is no local function {}.", in.name));
 }
 
-JsonObject list_local_functions(Call& call) {
+JsonObject list_local_functions(Call& call, const aws::riparium::ListLocalFunctions&) {
     JsonArray all;
     for (const auto& [name, function] : call.store().lambda.local_functions) {
         const bool approved =
             local::ApprovalStore().contains(local_function_approval(call.gateway.options().folder, function));
         JsonObject one = to_json(function);
-        base::merge(
-            one, {{"name", name}, {"arn", call.arn("lambda", "function:" + name)}, {"approved", approved}});
+        base::merge(one,
+                    to_json(aws::riparium::LocalFunction{
+                        .name = name, .arn = call.arn("lambda", "function:" + name), .approved = approved}));
         all.push_back(std::move(one));
     }
     return {{"functions", all}};
 }
 
 /// The emulator's launcher calls this for its workers. It must not wait for the emulator.
-JsonObject get_function_credentials(Call& call) {
+aws::riparium::GetFunctionCredentials::Response
+get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials& in) {
     constexpr std::int64_t session_seconds = 12 * 3600;
     if (call.caller != iam::root_arn || call.has_session_token)
         throw ApiError{403,
                        "AccessDeniedException",
                        "Only the root's access key can get a function's credentials. Use sts:AssumeRole.",
                        {}};
-    const std::string name = call.text("functionName"), named = call.text("roleArn");
-    std::string role = iam::role_arn(named.substr(named.rfind('/') + 1));
+    std::string role = iam::role_arn(in.role_arn.substr(in.role_arn.rfind('/') + 1));
     // This runs for every invocation, so a missing role is noted and logged only once.
     const bool is_noted = std::ranges::any_of(call.store().journal.notes, [&](const JournalNote& note) {
         return note.operation == call.operation->name && note.text.find(role + ' ') != std::string::npos;
@@ -84,35 +85,37 @@ JsonObject get_function_credentials(Call& call) {
     if (is_noted && !call.is_strict() && !call.gateway.identity_store().contains(role))
         role.clear();
     else
-        role = check_service_role(call, role, "lambda.amazonaws.com", call.arn("lambda", "function:" + name));
-    const std::string session = role_session_arn(role, name);
-    return {{"arn", session},
-            {"expiresInSeconds", session_seconds},
-            {"environment", to_json(session_environment(call.gateway, session, "ASIA" + random_id(16),
-                                                        call.now + session_seconds * 1000))}};
+        role = check_service_role(call, role, "lambda.amazonaws.com",
+                                  call.arn("lambda", "function:" + in.function_name));
+    const std::string session = role_session_arn(role, in.function_name);
+    return {.arn = session,
+            .expires_in_seconds = session_seconds,
+            .environment = session_environment(call.gateway, session, "ASIA" + random_id(16),
+                                               call.now + session_seconds * 1000)};
 }
 
-std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call) {
-    if (!call.store().lambda.mappings.contains(call.text("id")))
-        throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", call.text("id")));
-    auto content = call.gateway.mappings().monitor(call.text("id"))->content(call.number("batchId"));
+std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call, const std::string& uuid,
+                                                          std::int64_t batch_id) {
+    if (!call.store().lambda.mappings.contains(uuid))
+        throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", uuid));
+    auto content = call.gateway.mappings().monitor(uuid)->content(batch_id);
     if (!content)
         throw_api_error(
             "ResourceNotFoundException",
             fmt::format("Batch {} is not kept. Only the latest batches since the account was opened are.",
-                        call.number("batchId")));
+                        batch_id));
     return content;
 }
 
-JsonObject get_batch(Call& call) {
-    const auto batch = kept_batch(call);
-    return {{"event", batch->event}, {"response", base::as_utf8(batch->response)}, {"log", batch->log}};
+aws::riparium::GetBatch::Response get_batch(Call& call, const aws::riparium::GetBatch& in) {
+    const auto batch = kept_batch(call, in.id, in.batch_id);
+    return {.event = batch->event, .response = base::as_utf8(batch->response), .log = batch->log};
 }
 
 /// Invokes the mapping's current function with the batch's event. No offset changes.
-JsonObject replay_batch(Call& call) {
-    const auto batch = kept_batch(call);
-    const std::string& arn = call.store().lambda.mappings.at(call.text("id")).function_arn;
+JsonObject replay_batch(Call& call, const aws::riparium::ReplayBatch& in) {
+    const auto batch = kept_batch(call, in.id, in.batch_id);
+    const std::string& arn = call.store().lambda.mappings.at(in.id).function_arn;
     Upstream& upstream = call.gateway.upstream();
     upstream.run_in_background([self = call.shared_from_this(),
                                 aws = upstream.client(std::string(iam::region_of(arn))),
@@ -124,9 +127,9 @@ JsonObject replay_batch(Call& call) {
                     throw_api_error(result.error().code.empty() ? "FunctionUnavailableException"
                                                                 : result.error().code,
                                     "The function was not run: " + result.error().message);
-                return JsonObject{{"response", base::as_utf8(result->payload)},
-                                  {"functionError", result->function_error},
-                                  {"log", result->log}};
+                return self->encode(aws::riparium::ReplayResult{.response = base::as_utf8(result->payload),
+                                                                .function_error = result->function_error,
+                                                                .log = result->log});
             });
         };
     });
@@ -137,18 +140,13 @@ JsonObject replay_batch(Call& call) {
 } // namespace
 
 std::vector<Operation> function_operations() {
-    using enum Protocols;
     using enum Effect;
-    return {{"PutLocalFunction", aws_json, writes, needs("riparium:PutLocalFunction", any_resource),
-             put_local_function},
-            {"DeleteLocalFunction", aws_json, writes, needs("riparium:DeleteLocalFunction", any_resource),
-             delete_local_function},
-            {"ListLocalFunctions", aws_json, reads, needs("riparium:ListLocalFunctions", any_resource),
-             list_local_functions},
-            {"GetFunctionCredentials", aws_json, reads,
-             needs("riparium:GetFunctionCredentials", any_resource), get_function_credentials},
-            {"GetBatch", aws_json, reads, needs("riparium:GetBatch", any_resource), get_batch},
-            {"ReplayBatch", aws_json, reads, needs("riparium:ReplayBatch", any_resource), replay_batch}};
+    return {{writes, needs("riparium:PutLocalFunction", any_resource), put_local_function},
+            {writes, needs("riparium:DeleteLocalFunction", any_resource), delete_local_function},
+            {reads, needs("riparium:ListLocalFunctions", any_resource), list_local_functions},
+            {reads, needs("riparium:GetFunctionCredentials", any_resource), get_function_credentials},
+            {reads, needs("riparium:GetBatch", any_resource), get_batch},
+            {reads, needs("riparium:ReplayBatch", any_resource), replay_batch}};
 }
 
 } // namespace gateway

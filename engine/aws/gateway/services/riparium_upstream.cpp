@@ -2,6 +2,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/types/riparium.h"
 #include "base/utf8.h"
 #include "kafka/iam/times.h"
 #include "kafka/records/codec.h"
@@ -18,7 +19,6 @@ namespace {
 /// What a handler may use on its background thread. Its methods throw ApiError.
 struct UpstreamQuery {
     pipelines::AwsClient aws;
-    JsonObject in;
     std::string region;
     std::stop_token stop;
 
@@ -30,8 +30,11 @@ struct UpstreamQuery {
         if (error.status == 0) throw ApiError{503, "ServiceUnavailableException", error.message, {}};
         throw ApiError{error.status, error.code, error.message, {}};
     }
-    std::string bucket_path() const { return '/' + iam::percent_encoded(text_at(in, "bucket")); }
 };
+
+std::string upstream_bucket_path(const std::string& bucket) {
+    return '/' + iam::percent_encoded(bucket);
+}
 
 /// These operations are the owner's alone, because they bypass the IAM checks of forwarded requests.
 void require_owner_of_upstream(const Call& call) {
@@ -43,29 +46,24 @@ void require_owner_of_upstream(const Call& call) {
                        {}};
 }
 
-JsonObject query_upstream(Call& call, JsonObject (*handler)(const UpstreamQuery&)) {
+template <class Request, typename Request::Response (*handler)(const UpstreamQuery&, const Request&)>
+JsonObject in_upstream(Call& call, const Request& in) {
     require_owner_of_upstream(call);
     Upstream& upstream = call.gateway.upstream();
     if (!upstream.is_available())
         throw_api_error("UpstreamUnavailableException",
                         fmt::format("No AWS emulator is available. {}", upstream_next_step));
-    const std::string region = call.text("region", call.region);
-    upstream.run_in_background(
-        [self = call.shared_from_this(), handler, region, in = call.in,
-         aws = upstream.client(region)](const std::stop_token& stop) -> Upstream::Continuation {
-            try {
-                return [self, out = handler({aws, in, region, stop})] { self->respond(out, nullptr); };
-            } catch (const ApiError& error) {
-                return [self, error] { self->respond({}, &error); };
-            }
-        });
+    upstream.run_in_background([self = call.shared_from_this(), in, region = call.region,
+                                aws = upstream.client(call.region)](
+                                   const std::stop_token& stop) -> Upstream::Continuation {
+        try {
+            return [self, out = to_json(handler({aws, region, stop}, in))] { self->respond(out, nullptr); };
+        } catch (const ApiError& error) {
+            return [self, error] { self->respond({}, &error); };
+        }
+    });
     call.is_deferred = true;
     return {};
-}
-
-template <JsonObject (*handler)(const UpstreamQuery&)>
-JsonObject in_upstream(Call& call) {
-    return query_upstream(call, handler);
 }
 
 std::vector<aws_sdk::XmlEntry> listed_entries(std::string_view xml, const std::string& name) {
@@ -82,16 +80,17 @@ std::int64_t leading_number(std::string_view text) {
     return number;
 }
 
-JsonObject list_upstream_buckets(const UpstreamQuery& query) {
+aws::riparium::ListBuckets::Response list_upstream_buckets(const UpstreamQuery& query,
+                                                           const aws::riparium::ListBuckets&) {
     const std::string xml = query.send("s3", {.url = "/"}).body;
-    JsonArray buckets;
+    std::vector<aws::riparium::Bucket> buckets;
     for (aws_sdk::XmlEntry& bucket : listed_entries(xml, "Bucket"))
-        buckets.push_back(JsonObject{{"name", base::as_utf8(bucket["Name"])}});
-    return {{"buckets", buckets}};
+        buckets.push_back({.name = base::as_utf8(bucket["Name"])});
+    return {.buckets = buckets};
 }
 
-JsonObject create_upstream_bucket(const UpstreamQuery& query) {
-    http::ClientRequest request{.method = "PUT", .url = query.bucket_path()};
+aws::NoResponse create_upstream_bucket(const UpstreamQuery& query, const aws::riparium::CreateBucket& in) {
+    http::ClientRequest request{.method = "PUT", .url = upstream_bucket_path(in.bucket)};
     if (query.region != "us-east-1")
         request.body = fmt::format("<CreateBucketConfiguration><LocationConstraint>{}</LocationConstraint></"
                                    "CreateBucketConfiguration>",
@@ -100,50 +99,46 @@ JsonObject create_upstream_bucket(const UpstreamQuery& query) {
     return {};
 }
 
-JsonObject list_upstream_objects(const UpstreamQuery& query) {
-    iam::Pairs parameters{{"list-type", "2"},
-                          {"delimiter", "/"},
-                          {"encoding-type", "url"},
-                          {"prefix", text_at(query.in, "prefix")}};
-    if (const std::string token = text_at(query.in, "nextToken"); !token.empty())
-        parameters.emplace_back("continuation-token", token);
+aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& query,
+                                                           const aws::riparium::ListObjects& in) {
+    iam::Pairs parameters{
+        {"list-type", "2"}, {"delimiter", "/"}, {"encoding-type", "url"}, {"prefix", *in.prefix}};
+    if (!in.next_token->empty()) parameters.emplace_back("continuation-token", *in.next_token);
     const std::string xml =
-        query.send("s3", {.url = query.bucket_path() + '?' + aws_sdk::query_string(parameters)}).body;
+        query.send("s3", {.url = upstream_bucket_path(in.bucket) + '?' + aws_sdk::query_string(parameters)})
+            .body;
     const auto name_in = [is_encoded = aws_sdk::xml_text(xml, "EncodingType") ==
                                        "url"](aws_sdk::XmlEntry& element, const char* tag) {
         const std::string text = element[tag];
         return base::as_utf8(is_encoded ? iam::parse_query_string("name=" + text)[0].second : text);
     };
-    JsonArray prefixes, objects;
+    std::vector<std::string> prefixes;
+    std::vector<aws::riparium::Object> objects;
     for (aws_sdk::XmlEntry& prefix : listed_entries(xml, "CommonPrefixes"))
         prefixes.emplace_back(name_in(prefix, "Prefix"));
     for (aws_sdk::XmlEntry& object : listed_entries(xml, "Contents"))
-        objects.push_back(JsonObject{{"key", name_in(object, "Key")},
-                                     {"size", leading_number(object["Size"])},
-                                     {"time", iam::parse_timestamp(object["LastModified"]).value_or(0)}});
-    JsonObject out{{"prefixes", prefixes}, {"objects", objects}};
+        objects.push_back({.key = name_in(object, "Key"),
+                           .size = leading_number(object["Size"]),
+                           .time = iam::parse_timestamp(object["LastModified"]).value_or(0)});
+    aws::riparium::ObjectList out{.prefixes = prefixes, .objects = objects};
     if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
-        out["nextToken"] = base::as_utf8(token);
+        out.next_token = base::as_utf8(token);
     return out;
 }
 
 /// Reads ranges of one version of an object.
 class UpstreamObject {
 public:
-    explicit UpstreamObject(const UpstreamQuery& query)
-        : query_(query),
-          path_(query.bucket_path() + '/' + iam::percent_encoded(text_at(query.in, "key"), "/")) {
+    UpstreamObject(const UpstreamQuery& query, const std::string& bucket, const std::string& key)
+        : query_(query), path_(upstream_bucket_path(bucket) + '/' + iam::percent_encoded(key, "/")) {
         try {
             const http::ClientResponse head = query.send("s3", {.method = "HEAD", .url = path_});
             size_ = leading_number(http::header_value(head.headers, "content-length"));
             etag_ = http::header_value(head.headers, "etag");
         } catch (const ApiError& error) {
             if (error.status != 404) throw;
-            throw ApiError{404,
-                           "NoSuchKey",
-                           fmt::format("The object s3://{}/{} does not exist.", text_at(query.in, "bucket"),
-                                       text_at(query.in, "key")),
-                           {}};
+            throw ApiError{
+                404, "NoSuchKey", fmt::format("The object s3://{}/{} does not exist.", bucket, key), {}};
         }
     }
 
@@ -163,9 +158,10 @@ private:
     std::int64_t size_ = 0;
 };
 
-JsonObject preview_upstream_object(const UpstreamQuery& query) {
+aws::riparium::GetObjectPreview::Response preview_upstream_object(const UpstreamQuery& query,
+                                                                  const aws::riparium::GetObjectPreview& in) {
     constexpr std::int64_t preview_bytes = 256 << 10, max_gzip_bytes = 64 << 20;
-    const UpstreamObject object(query);
+    const UpstreamObject object(query, in.bucket, in.key);
     std::string text = object.read(0, preview_bytes);
     bool truncated = object.size() > preview_bytes;
     if (text.starts_with("\x1f\x8b")) {
@@ -178,29 +174,29 @@ JsonObject preview_upstream_object(const UpstreamQuery& query) {
         text = base::as_text(plain->bytes()).substr(0, preview_bytes);
         truncated = plain->size() > text.size();
     }
-    return {{"text", base::as_utf8(text)}, {"size", object.size()}, {"truncated", truncated}};
+    return {.text = base::as_utf8(text), .size = object.size(), .truncated = truncated};
 }
 
-JsonObject save_upstream_object(const UpstreamQuery& query) {
+aws::NoResponse save_upstream_object(const UpstreamQuery& query, const aws::riparium::SaveObject& in) {
     constexpr std::int64_t part_bytes = 8 << 20;
-    const UpstreamObject object(query);
+    const UpstreamObject object(query, in.bucket, in.key);
     // An existing file is replaced only by the complete object.
-    const std::string path = text_at(query.in, "path"),
-                      partial = fmt::format("{}.{}.part", path, random_id(8));
+    const std::string partial = fmt::format("{}.{}.part", in.path, random_id(8));
     const std::shared_ptr<void> clean_up(nullptr, [&](void*) { std::remove(partial.c_str()); });
     std::ofstream file(partial, std::ios::binary);
     for (std::int64_t offset = 0; file && offset < object.size(); offset += part_bytes)
         file << object.read(offset, part_bytes);
     if (file) file.close();
-    if (!file || std::rename(partial.c_str(), path.c_str()) != 0)
+    if (!file || std::rename(partial.c_str(), in.path.c_str()) != 0)
         throw_api_error("ValidationException", fmt::format("{} cannot be written: {}. Choose another file.",
-                                                           path, std::strerror(errno)));
+                                                           in.path, std::strerror(errno)));
     return {};
 }
 
-JsonObject list_upstream_functions(const UpstreamQuery& query) {
+aws::riparium::ListFunctions::Response list_upstream_functions(const UpstreamQuery& query,
+                                                               const aws::riparium::ListFunctions&) {
     constexpr int max_pages = 100;
-    JsonArray functions;
+    std::vector<aws::riparium::Function> functions;
     std::string marker;
     for (int pages = 0; pages < max_pages && (pages == 0 || !marker.empty()); ++pages) {
         const std::string url =
@@ -209,39 +205,37 @@ JsonObject list_upstream_functions(const UpstreamQuery& query) {
             base::parse_object(query.send("lambda", {.url = url}).body).value_or(JsonObject());
         for (const Json& item : array_at(page, "Functions"))
             if (const JsonObject* function = item.if_object())
-                functions.push_back(JsonObject{{"name", text_at(*function, "FunctionName")},
-                                               {"arn", text_at(*function, "FunctionArn")},
-                                               {"runtime", text_at(*function, "Runtime")}});
+                functions.push_back({.name = text_at(*function, "FunctionName"),
+                                     .arn = text_at(*function, "FunctionArn"),
+                                     .runtime = text_at(*function, "Runtime")});
         marker = text_at(page, "NextMarker");
     }
-    return {{"functions", functions}};
+    return {.functions = functions};
 }
 
-JsonObject put_upstream(Call& call) {
+void put_upstream(Call& call, const aws::riparium::PutUpstream& in) {
     require_owner_of_upstream(call);
-    call.require_valid(call.gateway.upstream().set_url(call.text("url")));
-    return {};
+    call.require_valid(call.gateway.upstream().set_url(*in.url));
 }
 
 } // namespace
 
 std::vector<Operation> upstream_operations() {
-    using enum Protocols;
     using enum Effect;
     // None of them writes to the account store.
-    return {{"PutUpstream", aws_json, reads, needs("riparium:PutUpstream", any_resource), put_upstream},
-            {"ListBuckets", aws_json, reads, needs("riparium:ListBuckets", any_resource),
-             in_upstream<list_upstream_buckets>},
-            {"CreateBucket", aws_json, reads, needs("riparium:CreateBucket", any_resource),
-             in_upstream<create_upstream_bucket>},
-            {"ListObjects", aws_json, reads, needs("riparium:ListObjects", any_resource),
-             in_upstream<list_upstream_objects>},
-            {"GetObjectPreview", aws_json, reads, needs("riparium:GetObjectPreview", any_resource),
-             in_upstream<preview_upstream_object>},
-            {"SaveObject", aws_json, reads, needs("riparium:SaveObject", any_resource),
-             in_upstream<save_upstream_object>},
-            {"ListFunctions", aws_json, reads, needs("riparium:ListFunctions", any_resource),
-             in_upstream<list_upstream_functions>}};
+    return {{reads, needs("riparium:PutUpstream", any_resource), put_upstream},
+            {reads, needs("riparium:ListBuckets", any_resource),
+             in_upstream<aws::riparium::ListBuckets, list_upstream_buckets>},
+            {reads, needs("riparium:CreateBucket", any_resource),
+             in_upstream<aws::riparium::CreateBucket, create_upstream_bucket>},
+            {reads, needs("riparium:ListObjects", any_resource),
+             in_upstream<aws::riparium::ListObjects, list_upstream_objects>},
+            {reads, needs("riparium:GetObjectPreview", any_resource),
+             in_upstream<aws::riparium::GetObjectPreview, preview_upstream_object>},
+            {reads, needs("riparium:SaveObject", any_resource),
+             in_upstream<aws::riparium::SaveObject, save_upstream_object>},
+            {reads, needs("riparium:ListFunctions", any_resource),
+             in_upstream<aws::riparium::ListFunctions, list_upstream_functions>}};
 }
 
 } // namespace gateway

@@ -10,11 +10,11 @@ void DeliveryStream::fields(base::JsonFields& f) {
     f("created", created);
     f.if_set("updated", updated);
     f("version", version);
-    f.if_set("mskSource", msk_source);
+    f("mskSource", msk_source.optional);
     f("startOffsets", start_offsets);
-    f.if_set("directPut", direct_put);
+    f("directPut", direct_put.optional);
     f("destination", destination);
-    f.if_set("encryption", encryption);
+    f("encryption", encryption.optional);
     f.if_set("roles", roles);
     f.if_set("tags", tags);
 }

@@ -1,25 +1,24 @@
 // The stored state of Amazon Data Firehose. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
-#include "base/clock.h"
-#include "base/json/fields.h"
+#include "aws/types/firehose.h"
 #include "features/pipelines/start_offsets.h"
 
 #include <map>
 
 namespace gateway {
 
-/// The JsonObject members have the form of DescribeDeliveryStream, so that it returns what was configured.
+/// The settings have the form of DescribeDeliveryStream, so that it returns what was configured.
 struct DeliveryStream {
     std::string name;
     std::string
         id; ///< Names the consumer group and the spool, which a later stream of this name must not reuse.
     base::TimestampMs created = 0, updated = 0;
     std::int64_t version = 1;
-    base::JsonObject msk_source;  ///< Empty for Direct PUT.
-    base::JsonObject direct_put;  ///< Its throughput hint, which has no effect.
+    aws::Member<aws::firehose::MSKSourceDescription> msk_source;         ///< Unset for Direct PUT.
+    aws::Member<aws::firehose::DirectPutSourceConfiguration> direct_put; ///< It has no effect.
     base::JsonObject destination; ///< An ExtendedS3DestinationDescription.
-    base::JsonObject encryption;  ///< Empty while it is disabled.
+    aws::Member<aws::firehose::DeliveryStreamEncryptionConfiguration> encryption; ///< Unset while disabled.
     /// Unset for Direct PUT, and until the brokers have reported them.
     std::optional<pipelines::StartOffsets> start_offsets;
     /// For each role that the members above name, the result of check_service_role().

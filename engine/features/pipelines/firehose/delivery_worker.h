@@ -2,11 +2,11 @@
 // only what has been stored. It retries until a problem is fixed. Only the destructor waits for the thread.
 #pragma once
 
+#include "features/pipelines/api/status.h"
 #include "features/pipelines/firehose/record.h"
 #include "features/pipelines/firehose/settings.h"
 #include "features/pipelines/function.h"
 #include "features/pipelines/kafka_source.h"
-#include "features/pipelines/status.h"
 
 #include <array>
 #include <filesystem>

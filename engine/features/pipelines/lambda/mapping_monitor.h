@@ -2,7 +2,7 @@
 // batches. It outlives the mapping's pollers. All methods are thread-safe.
 #pragma once
 
-#include "features/pipelines/status.h"
+#include "features/pipelines/api/status.h"
 
 #include <map>
 #include <memory>

@@ -1,4 +1,4 @@
-#include "features/pipelines/status.h"
+#include "features/pipelines/api/status.h"
 
 #include "base/text.h"
 #include "base/utf8.h"

@@ -44,6 +44,11 @@ struct PipelineStatus {
     std::vector<BatchSummary> batches; ///< The latest 50, oldest first.
     std::vector<PipelineLogLine> log;  ///< The latest 200 lines, oldest first.
 
+    bool is_mapping() const { return kind == "mapping"; }
+    /// Whether it is a mapping that is disabled or being disabled.
+    bool is_disabled() const { return state == "Disabled" || state == "Disabling"; }
+    bool reads_msk_cluster() const { return source.starts_with("arn:"); }
+
     /// These two keep the limits above. add_batch() assigns the ID and returns it.
     std::int64_t add_batch(BatchSummary batch);
     void add_log(base::TimestampMs time, std::string_view text);

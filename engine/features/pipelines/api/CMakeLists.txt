@@ -1,0 +1,2 @@
+riparium_library(pipelines_api LINKS riparium_base)
+riparium_cold(riparium_pipelines_api)
