@@ -2,9 +2,7 @@
 
 #include "app/ctl/quantities.h"
 #include "aws/gateway/account_folder.h"
-#include "io/http/client.h"
-#include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "services/aws_sdk/service_call.h"
 #include "session/local/security/account_file.h"
 
 #include <fmt/format.h>
@@ -25,12 +23,25 @@ std::filesystem::path window_account_folder() {
            "riparium/account";
 }
 
-} // namespace
+/// The labels of a REST route take their members out of the body.
+aws_sdk::ServiceRequest service_request_of(const aws::OperationName& operation, base::JsonObject input) {
+    if (operation.route.empty())
+        return {.path = "/",
+                .target = fmt::format("{}.{}", operation.service, operation.name),
+                .json = base::json_text(input)};
+    const std::size_t space = operation.route.find(' ');
+    std::string path(operation.route.substr(space + 1));
+    for (std::size_t open = path.find('{'); open != path.npos; open = path.find('{')) {
+        const std::string label = path.substr(open + 1, path.find('}') - open - 1);
+        path.replace(open, label.size() + 2, iam::percent_encoded(base::text_at(input, label)));
+        input.erase(label);
+    }
+    return {.path = path,
+            .json = input.empty() ? "" : base::json_text(input),
+            .method = std::string(operation.route.substr(0, space))};
+}
 
-struct AccountClient::Request {
-    std::string service, region, method, path, target, body;
-    base::Duration timeout;
-};
+} // namespace
 
 base::Result<AccountClient> AccountClient::open(const Invocation& call) {
     AccountClient client;
@@ -44,9 +55,10 @@ base::Result<AccountClient> AccountClient::open(const Invocation& call) {
             client.folder_.string()));
     const auto store = gateway::load_account_store(client.folder_);
     if (!store) return store.error();
-    client.host_ = fmt::format("127.0.0.1:{}", store->journal.port);
+    client.url_ = fmt::format("http://127.0.0.1:{}", store->journal.port);
     if (!store->iam.root_keys.empty())
-        std::tie(client.key_id_, client.secret_key_) = *store->iam.root_keys.begin();
+        std::tie(client.credentials_.access_key_id, client.credentials_.secret_access_key) =
+            *store->iam.root_keys.begin();
     for (const auto& [arn, cluster] : store->msk.clusters)
         client.clusters_.emplace_back(cluster.info.name, arn);
     return client;
@@ -64,60 +76,32 @@ base::Result<std::string> AccountClient::cluster_arn(const std::string& name) co
         fmt::format("Several clusters are named {}. Use one of these ARNs: {}", name, fmt::join(found, " ")));
 }
 
-base::Result<base::JsonObject> AccountClient::call(const std::string& service, const std::string& operation,
-                                                   const base::JsonObject& input, const std::string& region,
-                                                   base::Duration timeout) const {
-    return send({service, region, "POST", "/", service + '.' + operation, base::json_text(input), timeout});
-}
-
-base::Result<base::JsonObject> AccountClient::call_rest(const std::string& service, const std::string& method,
-                                                        const std::string& path,
-                                                        const base::JsonObject& input,
-                                                        const std::string& region) const {
-    return send({service,
-                 region,
-                 method,
-                 path,
-                 {},
-                 input.empty() ? "" : base::json_text(input),
-                 std::chrono::seconds(90)});
-}
-
-base::Result<base::JsonObject> AccountClient::send(const Request& request) const {
-    iam::SignedRequest signed_part;
-    signed_part.method = request.method;
-    signed_part.path = request.path;
-    signed_part.payload_hash = iam::sha256_hex(request.body);
-    signed_part.time = iam::amz_time(base::SystemClock().wall_ms());
-    signed_part.scope = {key_id_, signed_part.time.substr(0, 8), request.region, request.service};
-    signed_part.headers = {{"host", host_}, {"x-amz-date", signed_part.time}};
-    if (!request.target.empty()) signed_part.headers.emplace_back("x-amz-target", request.target);
-    http::Headers headers = signed_part.headers;
-    headers.emplace_back("authorization", iam::authorization_header(signed_part, secret_key_));
-    const auto response = http::fetch({.method = request.method,
-                                       .url = "http://" + host_ + request.path,
-                                       .headers = std::move(headers),
-                                       .body = request.body,
-                                       .timeout = request.timeout,
-                                       .max_response_bytes = 256 << 20});
+base::Result<base::JsonObject> AccountClient::send(aws::AnyRequest request, base::Duration timeout) const {
+    http::ClientRequest signed_request =
+        aws_sdk::make_http_request({std::string(request.name.service), request.region, url_},
+                                   service_request_of(request.name, std::move(request.input)), &credentials_,
+                                   base::SystemClock().wall_ms());
+    signed_request.authority =
+        http::Authority::proxy; // The port comes from account.json, which is untrusted.
+    signed_request.timeout = timeout;
+    signed_request.max_response_bytes = 256 << 20;
+    const auto response = http::fetch(signed_request);
     if (!response)
         return account_client_error(
             fmt::format("The AWS endpoint at {}. Start it with 'ripariumctl aws serve "
                         "--data-dir {}', or enable it in the window.",
                         response.error().detail, folder_.string()));
-    base::JsonObject body = base::parse_object(response->body).value_or(base::JsonObject());
-    if (response->status / 100 == 2) return body;
-    return account_client_error(fmt::format("{} ({})", base::text_at(body, "message", "The request failed."),
-                                            base::text_at(body, "__type", std::to_string(response->status))));
+    if (response->status / 100 == 2) return base::parse_object(response->body).value_or(base::JsonObject());
+    const auto [name, message] = aws_sdk::parse_service_error(*response);
+    return account_client_error(fmt::format("{} ({})", message.empty() ? "The request failed." : message,
+                                            name.empty() ? std::to_string(response->status) : name));
 }
 
 base::Result<std::vector<pipelines::PipelineStatus>>
 AccountClient::pipeline_statuses(std::string_view kind) const {
-    const auto described = call("riparium", "DescribePipelines", {});
+    const auto described = call(aws::riparium::DescribePipelines{});
     if (!described) return described.error();
-    std::vector<pipelines::PipelineStatus> all;
-    if (const auto read = base::read_json(base::array_at(*described, "pipelines"), all, "pipelines"); !read)
-        return read.error();
+    std::vector<pipelines::PipelineStatus> all = *described->pipelines;
     std::erase_if(all, [&](const pipelines::PipelineStatus& status) { return status.kind != kind; });
     return all;
 }

@@ -3,10 +3,9 @@
 // folder. The calls block. An error is ready for report_failure().
 
 #include "app/ctl/command.h"
-#include "base/clock.h"
-#include "base/json/members.h"
-#include "base/result.h"
-#include "features/pipelines/status.h"
+#include "aws/types/request.h"
+#include "aws/types/riparium.h"
+#include "services/aws_sdk/credentials.h"
 
 #include <filesystem>
 
@@ -25,24 +24,24 @@ public:
     /// Returns the ARN of the cluster with this name or ARN.
     base::Result<std::string> cluster_arn(const std::string& name) const;
 
-    /// Calls an operation of a service with the JSON protocol, such as "riparium" or "firehose".
-    base::Result<base::JsonObject> call(const std::string& service, const std::string& operation,
-                                        const base::JsonObject& input,
-                                        const std::string& region = "us-east-1",
-                                        base::Duration timeout = std::chrono::seconds(90)) const;
-    /// Calls an operation of a REST service, such as "lambda". `path` is URL-encoded and has no query.
-    base::Result<base::JsonObject> call_rest(const std::string& service, const std::string& method,
-                                             const std::string& path, const base::JsonObject& input,
-                                             const std::string& region) const;
+    /// Sends a request of aws/types. Its service must have a JSON protocol.
+    template <class Request>
+    base::Result<typename Request::Response> call(const Request& request,
+                                                  const std::string& region = "us-east-1",
+                                                  base::Duration timeout = std::chrono::seconds(90)) const {
+        const auto response = send({request, region}, timeout);
+        if (!response) return response.error();
+        return aws::read_response<typename Request::Response>(*response);
+    }
     /// Returns the pipelines of one kind: "mapping" or "firehose".
     base::Result<std::vector<pipelines::PipelineStatus>> pipeline_statuses(std::string_view kind) const;
 
 private:
-    struct Request;
-    base::Result<base::JsonObject> send(const Request& request) const;
+    base::Result<base::JsonObject> send(aws::AnyRequest request, base::Duration timeout) const;
 
     std::filesystem::path folder_;
-    std::string host_, key_id_, secret_key_;
+    std::string url_;
+    aws_sdk::Credentials credentials_;
     std::vector<std::pair<std::string, std::string>> clusters_; ///< Names and ARNs.
 };
 

@@ -3,7 +3,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
 #include "app/ctl/table.h"
-#include "services/components/description.h"
+#include "aws/gateway/components/description.h"
 #include "services/components/installer.h"
 
 #include <fmt/format.h>
@@ -21,7 +21,7 @@ int components_list(const Invocation& call) {
     Table table{"NAME", "STATE", "PROGRAM", "DOWNLOAD", "ON DISK", "PROVIDES"};
     for (const components::Component& component : components::catalogue()) {
         const bool installed = components::is_installed(component, components::default_cache_folder());
-        all.push_back(components::describe(component, installed));
+        all.push_back(base::to_json(gateway::describe_component(component, installed)));
         table.row({std::string(component.name), installed ? "installed" : "not installed",
                    fmt::format("{} {}", component.program, component.version),
                    approximate_megabytes(component.download_bytes),
@@ -57,7 +57,8 @@ int components_change(const Invocation& call) {
     const auto result =
         installs ? install_with_progress(*component, cache) : components::remove(*component, cache);
     if (!result) return report_failure(result.error().detail);
-    if (call.wants_json()) return print_json(components::describe(*component, installs));
+    if (call.wants_json())
+        return print_json(base::to_json(gateway::describe_component(*component, installs)));
     if (installs == was_installed)
         return report_done(fmt::format("{} is {} installed.", component->name, installs ? "already" : "not"));
     return report_done(fmt::format("{} {}.", installs ? "Installed" : "Removed", component->name));

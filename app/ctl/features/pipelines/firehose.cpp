@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "aws/types/pipeline_rules.h"
 #include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>
@@ -32,40 +33,28 @@ struct SelectedStream {
                                : fmt::format("Several regions have a stream {}. Use an ARN, such as {}.",
                                              name, all->front().arn));
     }
-
-    base::Result<base::JsonObject> send(const std::string& operation) const {
-        return account.call("firehose", operation, {{"DeliveryStreamName", status.id}}, status.region);
-    }
 };
 
 /// Returns nullopt after printing a usage error.
-std::optional<base::JsonObject> firehose_destination(const Invocation& call, const std::string& region) {
-    base::JsonObject destination{{"BucketARN", "arn:aws:s3:::" + *call.value("--bucket")}};
-    for (const auto& [option, member] : {std::pair{"--prefix", "Prefix"},
-                                         {"--error-prefix", "ErrorOutputPrefix"},
-                                         {"--compression", "CompressionFormat"},
-                                         {"--time-zone", "CustomTimeZone"},
-                                         {"--role", "RoleARN"}})
-        if (const auto text = call.value(option)) destination[member] = *text;
+std::optional<aws::firehose::ExtendedS3DestinationConfiguration>
+firehose_destination(const Invocation& call, const std::string& region) {
     const auto megabytes = positive_int_option(call, "--buffer-mb", 5);
     if (!megabytes) return std::nullopt;
     ValueReader values(call);
     const std::int32_t interval_ms = values.duration_ms("--buffer-interval", 0, 900'000, 300'000);
     if (!values.ok()) return std::nullopt;
-    destination["BufferingHints"] = {{"SizeInMBs", *megabytes},
-                                     {"IntervalInSeconds", (interval_ms + 999) / 1000}};
-    base::JsonArray processors;
-    if (auto function = call.value("--function")) {
-        if (!function->starts_with("arn:"))
-            function = fmt::format("arn:aws:lambda:{}:{}:function:{}", region, iam::account_id, *function);
-        base::JsonObject processor{{"Type", "Lambda"}};
-        base::make_array_at(processor, "Parameters")
-            .push_back(base::JsonObject{{"ParameterName", "LambdaArn"}, {"ParameterValue", *function}});
-        processors.push_back(std::move(processor));
-    }
-    if (call.has("--newline")) processors.push_back(base::JsonObject{{"Type", "AppendDelimiterToRecord"}});
-    destination["ProcessingConfiguration"] = {{"Enabled", !processors.empty()}, {"Processors", processors}};
-    return destination;
+    aws::StreamProcessing processing{.newlines = call.has("--newline")};
+    if (const auto function = call.value("--function"))
+        processing.function_arn = aws::function_arn(*function, region);
+    return aws::firehose::ExtendedS3DestinationConfiguration{
+        .role_arn = call.value("--role"),
+        .bucket_arn = aws::bucket_arn(*call.value("--bucket")),
+        .prefix = call.value("--prefix"),
+        .error_output_prefix = call.value("--error-prefix"),
+        .buffering_hints = aws::firehose::BufferingHints{*megabytes, (interval_ms + 999) / 1000},
+        .compression_format = call.value("--compression"),
+        .processing_configuration = processing.configuration(),
+        .custom_time_zone = call.value("--time-zone")};
 }
 
 int firehose_create(const Invocation& call) {
@@ -78,27 +67,22 @@ int firehose_create(const Invocation& call) {
         return usage_error("To read a topic, give both --cluster NAME and --topic TOPIC.");
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
-    base::JsonObject request{{"DeliveryStreamName", call.arguments[0]}};
+    aws::firehose::CreateDeliveryStream request{.delivery_stream_name = call.arguments[0]};
     std::string region = "us-east-1";
     if (const auto cluster = call.value("--cluster")) {
         const auto arn = account->cluster_arn(*cluster);
         if (!arn) return report_failure(arn.error().detail);
         region = iam::region_of(*arn);
-        base::JsonObject source{{"MSKClusterARN", *arn}, {"TopicName", *call.value("--topic")}};
-        base::make_at(source, "AuthenticationConfiguration.Connectivity") = "PRIVATE";
-        if (const auto role = call.value("--role"))
-            base::make_at(source, "AuthenticationConfiguration.RoleARN") = *role;
-        if (call.has("--from-beginning")) source["ReadFromTimestamp"] = 0;
-        request["DeliveryStreamType"] = "MSKAsSource";
-        request["MSKSourceConfiguration"] = std::move(source);
+        aws::set_msk_source(request, *arn, *call.value("--topic"), call.has("--from-beginning"),
+                            call.value("--role"));
     }
     auto destination = firehose_destination(call, region);
     if (!destination) return exit_usage;
-    request["ExtendedS3DestinationConfiguration"] = std::move(*destination);
-    const auto created = account->call("firehose", "CreateDeliveryStream", request, region);
+    request.extended_s3_destination_configuration = std::move(*destination);
+    const auto created = account->call(request, region);
     if (!created) return report_failure(created.error().detail);
-    return call.wants_json() ? print_json(*created)
-                             : print(base::text_at(*created, "DeliveryStreamARN") + '\n');
+    return call.wants_json() ? print_json(base::to_json(*created))
+                             : print(*created->delivery_stream_arn + '\n');
 }
 
 int firehose_list(const Invocation& call) {
@@ -127,10 +111,12 @@ int firehose_describe(const Invocation& call) {
     if (!stream) return report_failure(stream.error().detail);
     const pipelines::PipelineStatus& status = stream->status;
     if (call.wants_json()) {
-        const auto described = stream->send("DescribeDeliveryStream");
+        const auto described =
+            stream->account.call(aws::firehose::DescribeDeliveryStream{status.id}, status.region);
         if (!described) return report_failure(described.error().detail);
         base::JsonObject json = base::to_json(status);
-        json["configuration"] = base::object_at(*described, "DeliveryStreamDescription");
+        json["configuration"] =
+            base::to_json(*described->delivery_stream_description, aws::write_epoch_seconds);
         return print_json(json);
     }
     std::string text;
@@ -164,7 +150,8 @@ int firehose_delete(const Invocation& call) {
     if (!confirm(call, fmt::format("Delete the stream {}? It has not delivered {}.", stream->status.id,
                                    lag ? pluralize(*lag, "record") : "an unknown number of records")))
         return exit_failed;
-    const auto deleted = stream->send("DeleteDeliveryStream");
+    const auto deleted =
+        stream->account.call(aws::firehose::DeleteDeliveryStream{stream->status.id}, stream->status.region);
     if (!deleted) return report_failure(deleted.error().detail);
     return report_done(fmt::format("Deleted the stream {}.", stream->status.id));
 }

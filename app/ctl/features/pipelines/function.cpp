@@ -41,9 +41,9 @@ int function_add(const Invocation& call) {
     const bool was_approved = approvals.contains(approval);
     if (const auto stored = approvals.set(approval, true); !stored)
         return report_failure(stored.error().detail);
-    base::JsonObject input = base::to_json(function);
-    input["name"] = call.arguments[0];
-    if (const auto put = account->call("riparium", "PutLocalFunction", input); !put) {
+    const aws::riparium::PutLocalFunction request{call.arguments[0], function.command, function.url,
+                                                  function.timeout_s, function.role_arn};
+    if (const auto put = account->call(request); !put) {
         (void)approvals.set(approval, was_approved);
         return report_failure(put.error().detail);
     }
@@ -52,27 +52,24 @@ int function_add(const Invocation& call) {
 
 int function_list(const Invocation& call) {
     const auto account = AccountClient::open(call);
-    const auto listed = account ? account->call("riparium", "ListLocalFunctions", {}) : account.error();
+    const auto listed = account ? account->call(aws::riparium::ListLocalFunctions{}) : account.error();
     if (!listed) return report_failure(listed.error().detail);
-    const base::JsonArray& functions = base::array_at(*listed, "functions");
-    if (call.wants_json()) return print_json(functions);
-    if (functions.empty()) return print("No local functions. Add one with 'ripariumctl function add'.\n");
+    base::JsonArray json;
     Table table{"NAME", "STATE", "TIMEOUT", "TARGET"};
-    for (const base::Json& item : functions) {
-        const base::JsonObject& function = item.as_object();
-        table.row({base::text_at(function, "name"),
-                   base::flag_at(function, "approved") ? "approved" : "blocked",
-                   fmt::format("{}s", base::number_at(function, "timeoutSeconds")),
-                   base::text_at(function, "command") + base::text_at(function, "url")});
+    for (const aws::riparium::LocalFunction& function : *listed->functions) {
+        json.push_back(base::to_json(function));
+        table.row({*function.name, *function.approved ? "approved" : "blocked",
+                   fmt::format("{}s", *function.timeout_seconds), *function.command + *function.url});
     }
+    if (call.wants_json()) return print_json(json);
+    if (json.empty()) return print("No local functions. Add one with 'ripariumctl function add'.\n");
     return print(table.text());
 }
 
 int function_remove(const Invocation& call) {
     const auto account = AccountClient::open(call);
-    const auto removed = account
-                             ? account->call("riparium", "DeleteLocalFunction", {{"name", call.arguments[0]}})
-                             : account.error();
+    const auto removed =
+        account ? account->call(aws::riparium::DeleteLocalFunction{call.arguments[0]}) : account.error();
     if (!removed) return report_failure(removed.error().detail);
     return report_done(fmt::format("Removed the local function {}.", call.arguments[0]));
 }

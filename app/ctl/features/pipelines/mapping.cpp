@@ -5,9 +5,10 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "aws/types/pipeline_rules.h"
 #include "base/text.h"
+#include "features/pipelines/api/status.h"
 #include "features/pipelines/function.h"
-#include "features/pipelines/status.h"
 #include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
@@ -18,8 +19,6 @@ namespace ctl {
 namespace {
 
 using pipelines::PipelineStatus;
-
-constexpr const char* mappings_path = "/2015-03-31/event-source-mappings";
 
 /// The mapping that the first argument names by the start of its UUID, or by its function.
 struct SelectedMapping {
@@ -44,34 +43,35 @@ struct SelectedMapping {
                                        all->empty() ? "No mapping matches" : "Several mappings match", name));
     }
 
-    base::Result<base::JsonObject> send(const std::string& method, const base::JsonObject& input = {}) const {
-        return account.call_rest("lambda", method, fmt::format("{}/{}", mappings_path, status.id), input,
-                                 status.region);
+    template <class Request>
+    auto send(const Request& request) const {
+        return account.call(request, status.region);
     }
 };
 
 /// Returns nullopt after printing a usage error.
-std::optional<base::JsonObject> mapping_request(const Invocation& call) {
-    base::JsonObject request{{"FunctionName", call.arguments[0]}, {"Enabled", !call.has("--disabled")}};
-    request["Topics"] = base::array_of({call.arguments[1]});
-    for (const auto& [option, member] :
-         {std::pair{"--batch-size", "BatchSize"}, {"--max-retries", "MaximumRetryAttempts"}}) {
+std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invocation& call) {
+    aws::lambda::CreateEventSourceMapping request{.function_name = call.arguments[0],
+                                                  .enabled = !call.has("--disabled")};
+    request.topics.edit() = {call.arguments[1]};
+    for (const auto& [option, member] : {std::pair{"--batch-size", &request.batch_size},
+                                         {"--max-retries", &request.maximum_retry_attempts}}) {
         const auto text = call.value(option);
         if (text && !integer(*text)) {
             usage_error(fmt::format("{} must be a whole number.", option));
             return std::nullopt;
         }
-        if (text) request[member] = *integer(*text);
+        if (text) *member = *integer(*text);
     }
     ValueReader values(call);
     if (call.has("--window"))
-        request["MaximumBatchingWindowInSeconds"] =
+        request.maximum_batching_window_in_seconds =
             (values.duration_ms("--window", 0, 300'000, 0) + 999) / 1000;
     if (call.has("--max-record-age"))
-        request["MaximumRecordAgeInSeconds"] =
+        request.maximum_record_age_in_seconds =
             values.duration_ms("--max-record-age", 60'000, 604'800'000, 0) / 1000;
     if (!values.ok()) return std::nullopt;
-    request["StartingPosition"] = call.has("--from-beginning") ? "TRIM_HORIZON" : "LATEST";
+    request.starting_position = call.has("--from-beginning") ? "TRIM_HORIZON" : "LATEST";
     if (const auto text = call.value("--from-time")) {
         const auto time = parse_timestamp_ms(*text, base::SystemClock().wall_ms());
         if (!time || call.has("--from-beginning")) {
@@ -79,23 +79,22 @@ std::optional<base::JsonObject> mapping_request(const Invocation& call) {
                 "--from-time must be a time or a duration such as 10min, and excludes --from-beginning.");
             return std::nullopt;
         }
-        request["StartingPosition"] = "AT_TIMESTAMP";
-        request["StartingPositionTimestamp"] = static_cast<double>(*time) / 1000;
+        request.starting_position = "AT_TIMESTAMP";
+        request.starting_position_timestamp = *time;
     }
     for (const std::string& pattern : call.values("--filter"))
-        base::make_array_at(request, "FilterCriteria.Filters")
-            .push_back(base::JsonObject{{"Pattern", pattern}});
+        request.filter_criteria.edit().filters.edit().push_back({pattern});
     if (const auto destination = call.value("--on-failure"))
-        base::make_at(request, "DestinationConfig.OnFailure.Destination") = *destination;
-    if (call.has("--bisect")) request["BisectBatchOnFunctionError"] = true;
+        request.destination_config.edit().on_failure.edit().destination = *destination;
+    if (call.has("--bisect")) request.bisect_batch_on_function_error = true;
     if (call.has("--report-item-failures"))
-        request["FunctionResponseTypes"] = base::array_of({"ReportBatchItemFailures"});
-    if (call.has("--max-retries") || call.has("--max-record-age") || call.has("--bisect") ||
-        call.has("--report-item-failures") || call.value("--on-failure").value_or("").starts_with("kafka://"))
-        base::make_at(request, "ProvisionedPollerConfig.MinimumPollers") = 1;
+        request.function_response_types.edit() = {"ReportBatchItemFailures"};
+    const aws::MappingErrorHandling handling{
+        request.maximum_retry_attempts.value_or(-1), request.maximum_record_age_in_seconds.value_or(-1),
+        call.has("--bisect"), call.has("--report-item-failures"), call.value("--on-failure").value_or("")};
+    request.provisioned_poller_config = handling.required_pollers();
     if (const auto secret = call.value("--scram-secret"))
-        base::make_array_at(request, "SourceAccessConfigurations")
-            .push_back(base::JsonObject{{"Type", "SASL_SCRAM_512_AUTH"}, {"URI", *secret}});
+        request.source_access_configurations.edit().push_back({"SASL_SCRAM_512_AUTH", *secret});
     return request;
 }
 
@@ -107,23 +106,23 @@ int mapping_create(const Invocation& call) {
     if (!request) return exit_usage;
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
+    const auto group = call.value("--group");
     std::string regional_arn = call.arguments[0];
     if (cluster) {
         const auto arn = account->cluster_arn(*cluster);
         if (!arn) return report_failure(arn.error().detail);
-        (*request)["EventSourceArn"] = regional_arn = *arn;
+        request->event_source_arn = regional_arn = *arn;
+        if (group) request->amazon_managed_kafka_event_source_config.edit().consumer_group_id = group;
     } else {
-        base::make_at(*request, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS") =
-            base::array_of(base::split(*servers, ','));
+        request->self_managed_event_source.edit().endpoints.edit()["KAFKA_BOOTSTRAP_SERVERS"] =
+            base::split(*servers, ',');
+        if (group) request->self_managed_kafka_event_source_config.edit().consumer_group_id = group;
     }
-    if (const auto group = call.value("--group"))
-        (*request)[cluster ? "AmazonManagedKafkaEventSourceConfig" : "SelfManagedKafkaEventSourceConfig"] =
-            base::JsonObject{{"ConsumerGroupId", *group}};
-    const auto created = account->call_rest(
-        "lambda", "POST", mappings_path, *request,
-        std::string(regional_arn.starts_with("arn:") ? iam::region_of(regional_arn) : "us-east-1"));
+    const auto created = account->call(
+        *request, std::string(regional_arn.starts_with("arn:") ? iam::region_of(regional_arn) : "us-east-1"));
     if (!created) return report_failure(created.error().detail);
-    return call.wants_json() ? print_json(*created) : print(base::text_at(*created, "UUID") + '\n');
+    return call.wants_json() ? print_json(base::to_json(*created, aws::write_epoch_seconds))
+                             : print(*created->uuid + '\n');
 }
 
 int mapping_list(const Invocation& call) {
@@ -150,12 +149,11 @@ int mapping_list(const Invocation& call) {
 int describe_mapping_batch(const Invocation& call, const SelectedMapping& mapping) {
     const auto id = positive_int_option(call, "--batch", 0);
     if (!id) return exit_usage;
-    const auto batch =
-        mapping.account.call("riparium", "GetBatch", {{"id", mapping.status.id}, {"batchId", *id}});
+    const auto batch = mapping.account.call(aws::riparium::GetBatch{mapping.status.id, *id});
     if (!batch) return report_failure(batch.error().detail);
-    if (call.wants_json()) return print_json(*batch);
-    return print(fmt::format("Event:\n{}\n\nResponse:\n{}\n\nLog:\n{}\n", base::text_at(*batch, "event"),
-                             base::text_at(*batch, "response"), base::text_at(*batch, "log")));
+    if (call.wants_json()) return print_json(base::to_json(*batch));
+    return print(fmt::format("Event:\n{}\n\nResponse:\n{}\n\nLog:\n{}\n", *batch->event, *batch->response,
+                             *batch->log));
 }
 
 int mapping_describe(const Invocation& call) {
@@ -163,11 +161,11 @@ int mapping_describe(const Invocation& call) {
     if (!mapping) return report_failure(mapping.error().detail);
     if (call.has("--batch")) return describe_mapping_batch(call, *mapping);
     const PipelineStatus& status = mapping->status;
-    const auto configuration = mapping->send("GET");
+    const auto configuration = mapping->send(aws::lambda::GetEventSourceMapping{status.id});
     if (!configuration) return report_failure(configuration.error().detail);
     if (call.wants_json()) {
         base::JsonObject json = base::to_json(status);
-        json["configuration"] = *configuration;
+        json["configuration"] = base::to_json(*configuration, aws::write_epoch_seconds);
         return print_json(json);
     }
     std::string text;
@@ -176,12 +174,12 @@ int mapping_describe(const Invocation& call) {
     };
     line("UUID:", status.id);
     line("State:", status.state);
-    line("Last result:", base::text_at(*configuration, "LastProcessingResult"));
+    line("Last result:", *configuration->last_processing_result);
     line("Source:", status.source);
     line("Topic:", fmt::format("{}", fmt::join(status.topics, ", ")));
     line("Group:", status.group);
     line("Function:", status.target);
-    line("On failure:", base::text_at(*configuration, "DestinationConfig.OnFailure.Destination"));
+    line("On failure:", *configuration->destination_config->on_failure->destination);
     line("Records:", fmt::format("{} delivered, {} failed, lag {}", status.delivered_records,
                                  status.failed_records, pipeline_lag_text(status)));
     line("Problem:", status.problem);
@@ -200,15 +198,17 @@ int mapping_change(const Invocation& call) {
     if (!mapping) return report_failure(mapping.error().detail);
     const bool deletes = call.command_name == "mapping delete",
                enables = call.command_name == "mapping enable";
-    if (deletes && !confirm(call, fmt::format("Delete the mapping {}?", mapping->status.id)))
-        return exit_failed;
-    const auto changed = deletes ? mapping->send("DELETE") : mapping->send("PUT", {{"Enabled", enables}});
+    const std::string& uuid = mapping->status.id;
+    if (deletes && !confirm(call, fmt::format("Delete the mapping {}?", uuid))) return exit_failed;
+    const auto changed =
+        deletes ? mapping->send(aws::lambda::DeleteEventSourceMapping{uuid})
+                : mapping->send(aws::lambda::UpdateEventSourceMapping{.uuid = uuid, .enabled = enables});
     if (!changed) return report_failure(changed.error().detail);
     return report_done(fmt::format("{} the mapping {}.",
                                    deletes   ? "Deleted"
                                    : enables ? "Enabled"
                                              : "Disabled",
-                                   mapping->status.id));
+                                   uuid));
 }
 
 int mapping_replay(const Invocation& call) {
@@ -224,15 +224,14 @@ int mapping_replay(const Invocation& call) {
     }
     if (batch_id == 0)
         return report_failure("No batch has failed. Choose one from 'mapping describe' with --batch N.");
-    const auto result =
-        mapping->account.call("riparium", "ReplayBatch", {{"id", mapping->status.id}, {"batchId", batch_id}},
-                              mapping->status.region, std::chrono::hours(25));
+    const auto result = mapping->account.call(aws::riparium::ReplayBatch{mapping->status.id, batch_id},
+                                              mapping->status.region, std::chrono::hours(25));
     if (!result) return report_failure(result.error().detail);
     const int printed =
-        call.wants_json() ? print_json(*result) : print(base::text_at(*result, "response") + '\n');
-    if (const std::string log = base::text_at(*result, "log"); !log.empty() && !call.wants_json())
+        call.wants_json() ? print_json(base::to_json(*result)) : print(*result->response + '\n');
+    if (const std::string log = *result->log; !log.empty() && !call.wants_json())
         std::fputs((printable_lines(base::trimmed(log)) + '\n').c_str(), stderr);
-    if (base::text_at(*result, "functionError").empty()) return printed;
+    if (result->function_error->empty()) return printed;
     return report_failure(fmt::format("The function failed for batch {}.", batch_id));
 }
 
