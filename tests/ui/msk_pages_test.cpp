@@ -297,7 +297,10 @@ private slots:
         seen<QLineEdit>(u"prefix"_s)->setText(u"raw/"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon([&] { return !seen<QDialog>(); }));
-        const ui::StreamForm edited = ui::parseStreamForm(call(u"firehose:DescribeDeliveryStream"_s, stream));
+        const QByteArray json = QJsonDocument(call(u"firehose:DescribeDeliveryStream"_s, stream)).toJson();
+        const auto described = aws::read_response<aws::firehose::DescribeDeliveryStream::Response>(
+            *base::parse_object(json.constData()));
+        const ui::StreamForm edited = ui::parseStreamForm(*described->delivery_stream_description);
         QCOMPARE(edited.prefix, u"raw/"_s);
         QCOMPARE(edited.bufferSeconds, 300);
         call(u"firehose:DeleteDeliveryStream"_s, stream);

@@ -14,6 +14,7 @@
 #include "ui/features/search/topic_picker.h"
 #include "ui/features/sql/sql_flow.h"
 
+#include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -118,7 +119,9 @@ private slots:
         QCOMPARE(flowEdges(inputs), u"in>sink 2, in>sink-1 9, sink>hooks:8443, sink>out"_s);
     }
     void a_replicator_has_the_topics_of_its_patterns_at_both_ends() {
-        const QJsonObject description = support::fixedResponse(u"DescribeReplicator"_s);
+        const QByteArray json = QJsonDocument(support::fixedResponse(u"DescribeReplicator"_s)).toJson();
+        const auto description = *aws::read_response<aws::kafka::DescribeReplicator::Response>(
+            *base::parse_object(json.constData()));
         const QStringList topics{u"orders"_s, u"payroll"_s, u"orders2"_s, u"orders-lab-1a15d361.orders"_s};
         QCOMPARE(ui::replicatorStage(description, 0, u"arn:cluster/orders-lab/1"_s, topics)->reads,
                  topics.first(2));

@@ -30,6 +30,13 @@ QByteArray doubleQuoted(const char* json) {
     return QByteArray(json).replace('\'', '"');
 }
 
+QJsonObject sentInput(const aws::AnyRequest& request) {
+    QJsonObject input =
+        QJsonDocument::fromJson(QByteArray::fromStdString(base::json_text(request.input))).object();
+    if (!request.region.empty()) input["region"_L1] = QString::fromStdString(request.region);
+    return input;
+}
+
 struct PipelineWindow : support::WindowFixture {
     PipelineWindow() { support::scriptPipelines(*account); }
 
@@ -80,13 +87,13 @@ QJsonObject requestJson(const char* text) {
 
 class PipelinePagesTest : public QObject {
     Q_OBJECT
-    const QString clusterArn_ = u"arn:aws:kafka:eu-west-1:7:cluster/c/1"_s;
+    const QString clusterArn_ = u"arn:aws:kafka:eu-west-1:000000000000:cluster/c/1"_s;
 
 private slots:
     void a_mapping_form_becomes_a_local_function_and_a_provisioned_mapping() {
         ui::MappingForm form{.topic = u"orders"_s,
                              .function = {ui::FunctionForm::Kind::command, u"f"_s, u"./run"_s, 5}};
-        QVERIFY(!createRequests(form, clusterArn_).last().input.contains("ProvisionedPollerConfig"_L1));
+        QVERIFY(!createRequests(form, clusterArn_).last().input.contains("ProvisionedPollerConfig"));
         form.startingPosition = u"AT_TIMESTAMP"_s;
         form.startingTimeMs = 1500;
         form.windowSeconds = form.retries = 0;
@@ -95,17 +102,17 @@ private slots:
         const auto requests = createRequests(form, clusterArn_);
         QCOMPARE(requests.size(), 2);
         QCOMPARE(
-            requests[0].input,
+            sentInput(requests[0]),
             requestJson("{'name': 'f', 'command': './run', 'timeoutSeconds': 5, 'region': 'eu-west-1'}"));
         const char* expected =
-            "{'FunctionName': 'arn:aws:lambda:eu-west-1:7:function:f', 'Topics': ['orders'],"
-            "'EventSourceArn': 'arn:aws:kafka:eu-west-1:7:cluster/c/1', 'BatchSize': 100,"
+            "{'FunctionName': 'arn:aws:lambda:eu-west-1:000000000000:function:f', 'Topics': ['orders'],"
+            "'EventSourceArn': 'arn:aws:kafka:eu-west-1:000000000000:cluster/c/1', 'BatchSize': 100,"
             "'StartingPosition': 'AT_TIMESTAMP', 'StartingPositionTimestamp': 1.5, "
             "'MaximumBatchingWindowInSeconds': 0,"
             "'FilterCriteria': {'Filters': [{'Pattern': '{\\'value\\':[1]}'}]}, 'MaximumRetryAttempts': 0,"
             "'ProvisionedPollerConfig': {'MinimumPollers': 1},"
             "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}";
-        QCOMPARE(requests[1].input, requestJson(expected));
+        QCOMPARE(sentInput(requests[1]), requestJson(expected));
         QCOMPARE(formError(form), QString());
         form.filters = u"{"_s;
         QVERIFY(formError(form).contains(u"not a JSON object"_s));
@@ -122,30 +129,35 @@ private slots:
         form.transformation = {ui::FunctionForm::Kind::emulator, u"f"_s};
         const auto requests = createRequests(form, clusterArn_);
         QCOMPARE(requests.size(), 2);
-        QCOMPARE(requests[0].operation, u"riparium:CreateBucket"_s);
-        QCOMPARE(requests[1].input["MSKSourceConfiguration"_L1]["ReadFromTimestamp"_L1], QJsonValue(0));
+        QVERIFY(requests[0].name.service == "riparium" && requests[0].name.name == "CreateBucket");
+        QCOMPARE(sentInput(requests[1]).value("MSKSourceConfiguration"_L1)["ReadFromTimestamp"_L1],
+                 QJsonValue(0));
         const char* expected =
             "{'BucketARN': 'arn:aws:s3:::b', 'CompressionFormat': 'UNCOMPRESSED',"
             "'Prefix': '!{timestamp:yyyy}/', 'ErrorOutputPrefix': 'e/', 'BufferingHints': {'SizeInMBs': 5, "
             "'IntervalInSeconds': 60},"
             "'ProcessingConfiguration': {'Enabled': true, 'Processors': [{'Type': 'Lambda', 'Parameters':"
-            "[{'ParameterName': 'LambdaArn', 'ParameterValue': 'arn:aws:lambda:eu-west-1:7:function:f'}]},"
+            "[{'ParameterName': 'LambdaArn', 'ParameterValue': "
+            "'arn:aws:lambda:eu-west-1:000000000000:function:f'}]},"
             "{'Type': 'AppendDelimiterToRecord'}]}}";
-        QCOMPARE(requests[1].input["ExtendedS3DestinationConfiguration"_L1].toObject(),
+        QCOMPARE(sentInput(requests[1])["ExtendedS3DestinationConfiguration"_L1].toObject(),
                  requestJson(expected));
     }
     void editing_a_mapping_sends_only_the_changes() {
-        const QJsonObject description = requestJson(
-            "{'UUID': 'u', 'EventSourceMappingArn': 'arn:aws:lambda:eu-west-1:7:x', 'BatchSize': 7,"
-            "'FilterCriteria': {'Filters': [{'Pattern': '{\\n}'}]}, 'ProvisionedPollerConfig': "
-            "{'MinimumPollers': 4},"
-            "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}");
+        const QByteArray json =
+            doubleQuoted("{'UUID': 'u', 'EventSourceMappingArn': 'arn:aws:lambda:eu-west-1:000000000000:x', "
+                         "'BatchSize': 7,"
+                         "'FilterCriteria': {'Filters': [{'Pattern': '{\\n}'}]}, 'ProvisionedPollerConfig': "
+                         "{'MinimumPollers': 4},"
+                         "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}");
+        const auto description = *aws::read_response<aws::lambda::EventSourceMappingConfiguration>(
+            *base::parse_object(json.constData()));
         ui::MappingForm form = ui::parseMappingForm(description);
         QCOMPARE(settingsError(form), QString());
         QVERIFY(updateRequests(form, description).isEmpty());
         form.filters = form.failureDestination = QString();
         form.retries = 2;
-        QCOMPARE(updateRequests(form, description).value(0).input,
+        QCOMPARE(sentInput(updateRequests(form, description).at(0)),
                  requestJson("{'UUID': 'u', 'region': 'eu-west-1', 'MaximumRetryAttempts': 2,"
                              "'FilterCriteria': {'Filters': []}, 'DestinationConfig': {}}"));
     }
@@ -153,13 +165,14 @@ private slots:
         PipelineWindow f;
         f.account->responses[u"UpdateDestination"_s] = QJsonObject();
         f.account->responses[u"DescribeDeliveryStream"_s] = requestJson(
-            "{'DeliveryStreamDescription': {'DeliveryStreamARN': 'arn:aws:firehose:eu-west-1:7:s', "
+            "{'DeliveryStreamDescription': {'DeliveryStreamARN': "
+            "'arn:aws:firehose:eu-west-1:000000000000:s', "
             "'VersionId': '3',"
             "'Destinations': [{'ExtendedS3DestinationDescription': {'BucketARN': 'arn:aws:s3:::b',"
             "'CompressionFormat': 'GZIP', 'ProcessingConfiguration': {'Enabled': true, 'Processors': ["
             "{'Type': 'Lambda', 'Parameters': [{'ParameterName': 'RoleArn', 'ParameterValue': 'r'},"
             "{'ParameterName': 'LambdaArn', 'ParameterValue': "
-            "'arn:aws:lambda:eu-west-1:7:function:billing'}]}"
+            "'arn:aws:lambda:eu-west-1:000000000000:function:billing'}]}"
             "]}}}]}}");
         f.go(u"pipelines"_s, {u"arn:stream"_s});
         f.find<QPushButton>("editPipeline")->click();
@@ -176,7 +189,7 @@ private slots:
                      "{'ProcessingConfiguration': {'Enabled': true, 'Processors': ["
                      "{'Type': 'Lambda', 'Parameters': [{'ParameterName': 'RoleArn', 'ParameterValue': 'r'},"
                      "{'ParameterName': 'LambdaArn', 'ParameterValue': "
-                     "'arn:aws:lambda:eu-west-1:7:function:billing'}]},"
+                     "'arn:aws:lambda:eu-west-1:000000000000:function:billing'}]},"
                      "{'Type': 'AppendDelimiterToRecord'}]}}"));
     }
     void pipelines_are_polled_often_only_while_their_page_is_shown() {
@@ -188,11 +201,11 @@ private slots:
         QCOMPARE(timer->interval(), 1000);
     }
     void a_stream_names_its_folder_and_its_next_flush() {
-        const ui::Pipeline stream{
-            .target = u"s3://b/a/day=!{timestamp:yyyy/MM}/"_s, .bufferedBytes = 10, .nextFlushMs = 5000};
-        QCOMPARE(s3PathOf(stream), (QStringList{u"b"_s, u"a/"_s}));
-        QVERIFY(bufferText(stream, 1500).contains(u"delivered in 4"_s));
-        QVERIFY(bufferText(stream, 6000).contains(u"waiting"_s));
+        const ui::PipelineStatus stream{
+            .target = "s3://b/a/day=!{timestamp:yyyy/MM}/", .buffered_bytes = 10, .next_flush = 5000};
+        QCOMPARE(ui::s3PathOf(stream), (QStringList{u"b"_s, u"a/"_s}));
+        QVERIFY(ui::bufferText(stream, 1500).contains(u"delivered in 4"_s));
+        QVERIFY(ui::bufferText(stream, 6000).contains(u"waiting"_s));
     }
     void the_account_is_opened_at_launch_only_for_a_cluster_that_has_pipelines() {
         PipelineWindow f;

@@ -2,10 +2,10 @@
 // account is closed, and polls rarely while no component runs. UI thread.
 #pragma once
 
+#include "aws/types/riparium.h"
 #include "ui/core/bridge/account_link.h"
 
 #include <QTimer>
-#include <optional>
 #include <vector>
 
 namespace ui {
@@ -14,25 +14,10 @@ inline constexpr QLatin1StringView awsEmulatorComponent("aws-emulator");
 /// Its processes belong to clusters, so the account has no log of them.
 inline constexpr QLatin1StringView connectComponent("connect"), sqlComponent("sql");
 
-/// An element of riparium:ListComponents.
-struct ComponentStatus {
-    enum class State { notInstalled, installing, installed };
-    struct Process {
-        enum class State { starting, running, backingOff };
-        State state = State::starting;
-        qint64 pid = 0, restarts = 0, memoryBytes = 0;
-        double cpuCores = 0;
-        QString lastError;
-    };
+using aws::riparium::ComponentStatus;
 
-    QString name, program, version, licence, summary;
-    qint64 downloadBytes = 0, installedBytes = 0;
-    State state = State::notInstalled;
-    QString step;        ///< What the installation is doing.
-    double fraction = 0; ///< Its progress, from 0 to 1.
-    QString error;       ///< Why the last installation failed.
-    std::optional<Process> process;
-};
+bool isInstalled(const ComponentStatus& component);
+bool isInstalling(const ComponentStatus& component);
 
 class ComponentMonitor : public QObject {
     Q_OBJECT

@@ -18,23 +18,21 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QString componentProblem(const ComponentStatus& component) {
-    if (!component.process) return component.error;
-    return component.process->state == ComponentStatus::Process::State::running
-               ? QString()
-               : component.process->lastError;
+    if (!component.process.is_set()) return qt(*component.error);
+    return *component.process->state == "RUNNING" ? QString() : qt(*component.process->last_error);
 }
 
 Line componentLine(const ComponentStatus& it) {
     const QString problem = componentProblem(it), none(format::none);
-    const auto& process = it.process;
-    return {it.name,
-            {{it.name},
-             {it.program + u' ' + it.version},
-             {it.licence, {}, it.licence},
+    const auto& process = it.process.optional;
+    return {qt(*it.name),
+            {{qt(*it.name)},
+             {qt(*it.program) + u' ' + qt(*it.version)},
+             {qt(*it.licence), {}, qt(*it.licence)},
              {stateText(it), {}, problem, !problem.isEmpty()},
-             {format::bytes(it.installedBytes), it.installedBytes},
-             {process ? format::bytes(process->memoryBytes) : none, process ? process->memoryBytes : 0},
-             countCell(process ? process->restarts : -1, process ? process->lastError : QString())}};
+             {format::bytes(*it.installed_bytes), qint64(*it.installed_bytes)},
+             {process ? format::bytes(*process->memory_bytes) : none, qint64(*it.process->memory_bytes)},
+             countCell(process ? *process->restarts : -1, qt(*it.process->last_error))}};
 }
 
 } // namespace
@@ -104,7 +102,7 @@ void ComponentsPage::showList() {
     for (const ComponentStatus& component : monitor_.components()) lines.push_back(componentLine(component));
     list_->set(std::move(lines));
     if (list_->key().isEmpty() && !monitor_.components().empty())
-        list_->select(monitor_.components().front().name);
+        list_->select(qt(*monitor_.components().front().name));
     if (!monitor_.failure().isEmpty())
         list_->empty().set(u"warning"_s, tr("Components are not available"), monitor_.failure(), {});
     showSelected();
@@ -112,17 +110,17 @@ void ComponentsPage::showList() {
 
 void ComponentsPage::showSelected() {
     const ComponentStatus* it = monitor_.find(list_->key());
-    const bool installed = it && it->state == ComponentStatus::State::installed;
+    const bool installed = it && isInstalled(*it);
     const QString none = it ? QString() : tr("Select a component first.");
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
     enableUnless(install_, installed ? tr("The component is already installed.") : none);
     enableUnless(remove_, missing);
-    enableUnless(showLog_, installed && it->name == connectComponent
+    enableUnless(showLog_, installed && qt(*it->name) == connectComponent
                                ? tr("The logs of the workers are on the Connectors page.")
-                           : installed && it->name == sqlComponent
+                           : installed && qt(*it->name) == sqlComponent
                                ? tr("The logs of the servers are on the SQL page.")
                                : missing);
-    summary_->setText(it ? it->summary : QString());
+    summary_->setText(it ? qt(*it->summary) : QString());
     problem_->setText(it ? componentProblem(*it) : QString());
     problem_->setVisible(!problem_->text().isEmpty());
 }
@@ -138,11 +136,11 @@ void ComponentsPage::confirmRemove() {
         tr("Remove")};
     confirmDeletion(cluster_, this, deletion, [this, name] {
         banner_->progress(tr("Removing %1…").arg(name));
-        const auto removed = [this](const QJsonObject&) {
+        const auto removed = [this](const auto&) {
             banner_->hide();
             monitor_.refresh();
         };
-        cluster_.account().call(u"riparium:RemoveComponent"_s, {{u"name"_s, name}}, this, removed,
+        cluster_.account().call(aws::riparium::RemoveComponent{name.toStdString()}, this, removed,
                                 [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
     });
 }
@@ -170,8 +168,8 @@ void ComponentsPage::promptUpstream() {
     dialog->openWithAsyncAction(tr("Save"), "primary"_L1,
                                 [&account = cluster_.account(), dialog, url](const auto& conclude) {
                                     account.call(
-                                        u"riparium:PutUpstream"_s, {{u"url"_s, url->text().trimmed()}},
-                                        dialog, [conclude](const QJsonObject&) { conclude({}); }, conclude);
+                                        aws::riparium::PutUpstream{url->text().trimmed().toStdString()},
+                                        dialog, [conclude](const auto&) { conclude({}); }, conclude);
                                 });
 }
 

@@ -82,14 +82,14 @@ void InstallDialog::install() {
         monitor_.refresh();
     };
     account_.call(
-        u"riparium:InstallComponent"_s, {{u"name"_s, component_}}, this,
-        [responded](const QJsonObject&) { responded({}); }, responded);
+        aws::riparium::InstallComponent{component_.toStdString()}, this,
+        [responded](const auto&) { responded({}); }, responded);
 }
 
 void InstallDialog::reject() {
     if (requesting_ || progress_->isVisible())
-        account_.call(u"riparium:CancelComponentInstall"_s, {{u"name"_s, component_}}, &monitor_,
-                      [&monitor = monitor_](const QJsonObject&) { monitor.refresh(); });
+        account_.call(aws::riparium::CancelComponentInstall{component_.toStdString()}, &monitor_,
+                      [&monitor = monitor_](const auto&) { monitor.refresh(); });
     QDialog::reject();
 }
 
@@ -97,19 +97,19 @@ void InstallDialog::showComponent() {
     if (!isVisible()) return;
     const ComponentStatus* it = monitor_.find(component_);
     if (!it) return showStatus(monitor_.failure(), style::Tone::bad);
-    if (it->state == ComponentStatus::State::installed) return accept();
-    summary_->setText(it->summary);
-    program_->setText(it->program + u' ' + it->version);
-    licence_->setText(it->licence);
+    if (isInstalled(*it)) return accept();
+    summary_->setText(qt(*it->summary));
+    program_->setText(qt(*it->program) + u' ' + qt(*it->version));
+    licence_->setText(qt(*it->licence));
     size_->setText(tr("%1 to download, %2 on disk")
-                       .arg(format::bytes(it->downloadBytes), format::bytes(it->installedBytes)));
-    const bool installing = requesting_ || it->state == ComponentStatus::State::installing;
-    const QString error = refusal_.isEmpty() ? it->error : refusal_;
+                       .arg(format::bytes(*it->download_bytes), format::bytes(*it->installed_bytes)));
+    const bool installing = requesting_ || isInstalling(*it);
+    const QString error = refusal_.isEmpty() ? qt(*it->error) : refusal_;
     progress_->setVisible(installing);
-    progress_->setValue(qRound(it->fraction * 100));
+    progress_->setValue(qRound(*it->fraction * 100));
     install_->setEnabled(!installing);
     if (!installing && !error.isEmpty()) install_->setText(tr("Retry"));
-    showStatus(installing ? it->step : error, installing ? style::Tone::muted : style::Tone::bad);
+    showStatus(installing ? qt(*it->step) : error, installing ? style::Tone::muted : style::Tone::bad);
 }
 
 void InstallDialog::showStatus(const QString& text, style::Tone tone) {
@@ -130,12 +130,11 @@ void promptInstall(ClusterContext& cluster, QWidget* owner, const QString& compo
 
 void describeUpstream(AccountLink& account, QObject* context, std::function<void(const UpstreamStatus&)> done,
                       AccountLink::Failed failed) {
-    const auto described = [done = std::move(done)](const QJsonObject& response) {
-        const QJsonValue upstream = response["upstream"_L1];
-        const QString url = upstream["url"_L1].toString();
-        done({.url = url, .needsInstall = url.isEmpty() && !upstream["available"_L1].toBool()});
+    const auto described = [done = std::move(done)](const aws::riparium::GetAccount::Response& response) {
+        const QString url = qt(*response.upstream->url);
+        done({.url = url, .needsInstall = url.isEmpty() && !*response.upstream->available});
     };
-    account.call(u"riparium:GetAccount"_s, {}, context, described, std::move(failed));
+    account.call(aws::riparium::GetAccount{}, context, described, std::move(failed));
 }
 
 } // namespace ui

@@ -1,8 +1,9 @@
 #include "ui/features/components/log_view.h"
 
+#include "aws/types/riparium.h"
+#include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 
-#include <QJsonArray>
 #include <QScrollBar>
 
 namespace ui {
@@ -58,14 +59,14 @@ void ComponentLogView::poll() {
         setLines(lines);
         if (follow_) pollTimer_.start();
     };
-    const auto loaded = [this, show](const QJsonObject& response) {
+    const auto loaded = [this, show](const aws::riparium::ComponentLog& response) {
         QStringList lines;
-        for (const QJsonValue line : response["lines"_L1].toArray()) lines << line.toString();
+        for (const auto& line : *response.lines) lines << qt(line);
         show(lines.filter(filter_, Qt::CaseInsensitive),
              lines.isEmpty() ? tr("No output yet. A component starts when it is first used.")
                              : tr("No matching lines"));
     };
-    account_.call(u"riparium:GetComponentLog"_s, {{u"name"_s, component_}}, this, loaded,
+    account_.call(aws::riparium::GetComponentLog{component_.toStdString()}, this, loaded,
                   [show](const QString& why) { show({}, why); });
 }
 

@@ -58,9 +58,9 @@ QString severityName(api::Severity severity) {
 }
 
 /// The link opens the pipeline, so its remedy is not used.
-ProblemText pipelineProblemText(const Pipeline& pipeline) {
-    return {u"%1: %2"_s.arg(pipeline.name(), pipeline.problem),
-            pipeline.fix,
+ProblemText pipelineProblemText(const PipelineStatus& pipeline) {
+    return {u"%1: %2"_s.arg(pipelineName(pipeline), qt(pipeline.problem)),
+            qt(pipeline.fix),
             {{.text = ProblemsDock::tr("Show pipeline"), .remedy = {}}}};
 }
 
@@ -391,7 +391,7 @@ void ProblemsDock::onLinkClicked(std::size_t card, int link) {
     if (card >= problems.size()) {
         const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
         if (const std::size_t index = card - problems.size(); index < pipelines.size())
-            cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {pipelines[index]->arn}});
+            cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {qt(pipelines[index]->arn)}});
         else
             cluster_.go(u"schemas"_s);
         return;

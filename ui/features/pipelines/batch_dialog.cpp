@@ -1,5 +1,6 @@
 #include "ui/features/pipelines/batch_dialog.h"
 
+#include "aws/types/riparium.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
@@ -27,17 +28,18 @@ LineCell eventBytesCell(const QByteArray& bytes) {
 class BatchDialog : public QDialog {
     Q_DECLARE_TR_FUNCTIONS(ui::BatchDialog)
 public:
-    BatchDialog(AccountLink& account, const Pipeline& pipeline, const PipelineBatch& batch, QWidget* parent);
+    BatchDialog(AccountLink& account, const PipelineStatus& pipeline, const pipelines::BatchSummary& batch,
+                QWidget* parent);
 
 private:
-    void showBatch(const QJsonObject& response);
+    void showBatch(const aws::riparium::BatchContent& response);
     void replay();
     void showStatus(const QString& text, style::Tone tone);
     /// Indents JSON, and shortens what would make the view slow.
     void showPayload(QPlainTextEdit& view, const QString& text);
 
     AccountLink& account_;
-    QJsonObject batchKey_; ///< The input of GetBatch and ReplayBatch.
+    aws::riparium::ReplayBatch replayRequest_;
     QByteArray event_;
     QLabel* status_;
     QTabWidget* tabs_;
@@ -46,17 +48,17 @@ private:
     QPushButton *save_, *replay_;
 };
 
-BatchDialog::BatchDialog(AccountLink& account, const Pipeline& pipeline, const PipelineBatch& batch,
-                         QWidget* parent)
-    : QDialog(parent), account_(account), batchKey_{{u"id"_s, pipeline.id}, {u"batchId"_s, batch.id}} {
+BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
+                         const pipelines::BatchSummary& batch, QWidget* parent)
+    : QDialog(parent), account_(account), replayRequest_{pipeline.id, batch.id} {
     setObjectName(u"batchDialog"_s);
     QVBoxLayout* column =
-        beginDialog(this, tr("Batch %1 of %2").arg(format::id(batch.id), pipeline.name()),
+        beginDialog(this, tr("Batch %1 of %2").arg(format::id(batch.id), pipelineName(pipeline)),
                     tr("Replay invokes the function with the same event. It commits no offsets."));
     column->addWidget(status_ = new QLabel(this));
     status_->setObjectName(u"batchStatus"_s);
     status_->setWordWrap(true);
-    showStatus(batch.error, style::Tone::bad);
+    showStatus(qt(batch.error), style::Tone::bad);
     column->addWidget(tabs_ = new QTabWidget(this), 1);
     records_ = new TableCard(u"batchRecords"_s, tr("Records"),
                              {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}},
@@ -76,12 +78,13 @@ BatchDialog::BatchDialog(AccountLink& account, const Pipeline& pipeline, const P
     column->addLayout(lineOf({save_}, {close, replay_}));
     resize(780, 520);
     account.call(
-        u"riparium:GetBatch"_s, batchKey_, this, [this](const QJsonObject& response) { showBatch(response); },
+        aws::riparium::GetBatch{pipeline.id, batch.id}, this,
+        [this](const auto& response) { showBatch(response); },
         [this](const QString& why) { showStatus(why, style::Tone::bad); });
 }
 
-void BatchDialog::showBatch(const QJsonObject& response) {
-    event_ = response["event"_L1].toString().toUtf8();
+void BatchDialog::showBatch(const aws::riparium::BatchContent& response) {
+    event_ = qt(*response.event).toUtf8();
     std::vector<Line> lines;
     for (const EventRecord& it : recordsOfEvent(event_))
         lines.push_back({QString::number(lines.size()),
@@ -90,9 +93,9 @@ void BatchDialog::showBatch(const QJsonObject& response) {
                           eventBytesCell(it.key),
                           eventBytesCell(it.value)}});
     records_->set(std::move(lines));
-    showPayload(*eventView_, response["event"_L1].toString());
-    showPayload(*response_, response["response"_L1].toString());
-    showPayload(*log_, response["log"_L1].toString());
+    showPayload(*eventView_, qt(*response.event));
+    showPayload(*response_, qt(*response.response));
+    showPayload(*log_, qt(*response.log));
     for (QPushButton* button : {save_, replay_}) button->setEnabled(true);
 }
 
@@ -103,15 +106,15 @@ void BatchDialog::replay() {
         replay_->setEnabled(true);
         showStatus(text, tone);
     };
-    const auto replayed = [this, finish](const QJsonObject& response) {
-        showPayload(*response_, response["response"_L1].toString());
-        showPayload(*log_, response["log"_L1].toString());
+    const auto replayed = [this, finish](const aws::riparium::ReplayResult& response) {
+        showPayload(*response_, qt(*response.response));
+        showPayload(*log_, qt(*response.log));
         tabs_->setCurrentWidget(response_);
-        const QString error = response["functionError"_L1].toString();
+        const QString error = qt(*response.function_error);
         if (!error.isEmpty()) return finish(tr("The replay failed: %1").arg(error));
         finish(tr("The replay succeeded."), style::Tone::ok);
     };
-    account_.call(u"riparium:ReplayBatch"_s, batchKey_, this, replayed, finish);
+    account_.call(replayRequest_, this, replayed, finish);
 }
 
 void BatchDialog::showStatus(const QString& text, style::Tone tone) {
@@ -134,8 +137,8 @@ void BatchDialog::showPayload(QPlainTextEdit& view, const QString& text) {
 
 } // namespace
 
-void openBatchDialog(ClusterContext& cluster, const Pipeline& pipeline, const PipelineBatch& batch,
-                     QWidget* window) {
+void openBatchDialog(ClusterContext& cluster, const PipelineStatus& pipeline,
+                     const pipelines::BatchSummary& batch, QWidget* window) {
     openDialog(cluster, new BatchDialog(cluster.account(), pipeline, batch, window));
 }
 

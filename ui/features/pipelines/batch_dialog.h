@@ -8,8 +8,8 @@ class QWidget;
 
 namespace ui {
 
-/// Opens the dialog "batchDialog". REQUIRES: `batch.canReplay`.
-void openBatchDialog(ClusterContext& cluster, const Pipeline& pipeline, const PipelineBatch& batch,
-                     QWidget* window);
+/// Opens the dialog "batchDialog". REQUIRES: `batch.can_replay`.
+void openBatchDialog(ClusterContext& cluster, const PipelineStatus& pipeline,
+                     const pipelines::BatchSummary& batch, QWidget* window);
 
 } // namespace ui

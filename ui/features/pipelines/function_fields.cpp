@@ -1,12 +1,12 @@
 #include "ui/features/pipelines/function_fields.h"
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
 
 #include <QFormLayout>
-#include <QJsonArray>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSpinBox>
@@ -115,7 +115,7 @@ void FunctionFields::showKind() {
 }
 
 void FunctionFields::loadLocalFunctions() {
-    cluster_.account().call(u"riparium:ListLocalFunctions"_s, {}, this, [this](const QJsonObject& response) {
+    cluster_.account().call(aws::riparium::ListLocalFunctions{}, this, [this](const auto& response) {
         localFunctions_ = parseLocalFunctions(response);
         if (!chosenName_.isEmpty()) showLocalFunction(chosenName_);
         if (!form().isLocal()) return;
@@ -141,14 +141,14 @@ void FunctionFields::loadEmulatorFunctions() {
         if (name_->currentText().isEmpty()) name_->setEditText(names.value(0));
         rows_.setRowVisible(install_, needsInstall);
     };
-    const auto listed = [show](const QJsonObject& response) {
+    const auto listed = [show](const aws::riparium::FunctionList& response) {
         QStringList names;
-        for (const QJsonValue it : response["functions"_L1].toArray()) names << it["name"_L1].toString();
+        for (const auto& it : *response.functions) names << qt(*it.name);
         show(tr("Create functions with the AWS CLI, an SDK or Terraform."), names);
     };
     const auto described = [this, show, listed](const UpstreamStatus& upstream) {
         if (upstream.needsInstall) return show(tr("The AWS emulator is not installed."), {}, true);
-        cluster_.account().call(u"riparium:ListFunctions"_s, {}, this, listed, show);
+        cluster_.account().call(aws::riparium::ListFunctions{}, this, listed, show);
     };
     show(tr("Loading the functions…"));
     describeUpstream(cluster_.account(), this, described, show);

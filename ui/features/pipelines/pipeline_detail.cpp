@@ -5,6 +5,7 @@
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/components/log_view.h"
+#include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/batch_dialog.h"
 #include "ui/features/pipelines/pipeline_dialogs.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
@@ -61,15 +62,16 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
 
 QWidget* PipelineDetail::buildButtons() {
     editFunction_ = makeButton(tr("Edit function…"), "editFunction", this, [this] {
-        openLocalFunctionDialog(cluster_, PipelineMonitor::of(cluster_).clusterArn(), pipeline_.name(),
+        openLocalFunctionDialog(cluster_, PipelineMonitor::of(cluster_).clusterArn(), pipelineName(pipeline_),
                                 window());
     });
     inspect_ = makeButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
-        if (const PipelineBatch* batch = selectedBatch())
+        if (const pipelines::BatchSummary* batch = selectedBatch())
             openBatchDialog(cluster_, pipeline_, *batch, window());
     });
     showObject_ = makeButton(tr("Show object"), "showObject", this, [this] {
-        if (const PipelineBatch* batch = selectedBatch()) cluster_.go(u"s3"_s, {batch->bucket, batch->key});
+        if (const pipelines::BatchSummary* batch = selectedBatch())
+            cluster_.go(u"s3"_s, {qt(batch->bucket), qt(batch->key)});
     });
     browse_ = makeButton(tr("Browse bucket"), "browseBucket", this,
                          [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
@@ -81,23 +83,25 @@ QWidget* PipelineDetail::buildButtons() {
     return buttons;
 }
 
-void PipelineDetail::setPipeline(const Pipeline& pipeline) {
+void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
     const bool isOther = pipeline.arn != pipeline_.arn;
     // Without a selection, showBatches() selects the newest batch, which is the one that failed.
-    if (pipeline_.problem.isEmpty() && !pipeline.problem.isEmpty()) batches_->table().clearSelection();
+    if (pipeline_.problem.empty() && !pipeline.problem.empty()) batches_->table().clearSelection();
     pipeline_ = pipeline;
     if (isOther) {
         batches_->set({});
         log_->clear();
         checkLocalFunction();
     }
-    problem_->setText(pipeline.problem);
-    fix_->setText(pipeline.fix);
+    problem_->setText(qt(pipeline.problem));
+    fix_->setText(qt(pipeline.fix));
     buffer_->setText(bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
-    problem_->setVisible(!pipeline.problem.isEmpty());
-    fix_->setVisible(!pipeline.fix.isEmpty());
-    buffer_->setVisible(!pipeline.isMapping());
-    log_->setLines(pipeline.log);
+    problem_->setVisible(!pipeline.problem.empty());
+    fix_->setVisible(!pipeline.fix.empty());
+    buffer_->setVisible(!pipeline.is_mapping());
+    QStringList log;
+    for (const auto& line : pipeline.log) log << format::clockTime(line.time) + u"  "_s + qt(line.text);
+    log_->setLines(log);
     showBatches();
     showProperties();
     updateButtons();
@@ -105,26 +109,27 @@ void PipelineDetail::setPipeline(const Pipeline& pipeline) {
 
 void PipelineDetail::checkLocalFunction() {
     editFunction_->hide();
-    if (!pipeline_.isMapping()) return;
-    cluster_.account().call(u"riparium:ListLocalFunctions"_s, {}, this, [this](const QJsonObject& response) {
+    if (!pipeline_.is_mapping()) return;
+    cluster_.account().call(aws::riparium::ListLocalFunctions{}, this, [this](const auto& response) {
         const auto functions = parseLocalFunctions(response);
-        editFunction_->setVisible(pipeline_.isMapping() &&
-                                  std::ranges::count(functions, pipeline_.name(), &FunctionForm::name) > 0);
+        editFunction_->setVisible(
+            pipeline_.is_mapping() &&
+            std::ranges::count(functions, pipelineName(pipeline_), &FunctionForm::name) > 0);
     });
 }
 
 void PipelineDetail::showBatches() {
     std::vector<Line> lines;
-    for (const PipelineBatch& it : pipeline_.batches) {
-        const bool failed = !it.error.isEmpty();
-        const QString result = failed ? it.error : it.key.isEmpty() ? tr("Delivered") : it.key;
+    for (const pipelines::BatchSummary& it : pipeline_.batches) {
+        const bool failed = !it.error.empty();
+        const QString result = failed ? qt(it.error) : it.key.empty() ? tr("Delivered") : qt(it.key);
         lines.push_back({format::id(it.id),
-                         {{format::clockTime(it.timeMs), -it.id, format::absoluteTime(it.timeMs)},
+                         {{format::clockTime(it.time), qint64(-it.id), format::absoluteTime(it.time)},
                           countCell(it.records),
-                          {format::bytes(it.bytes), it.bytes},
-                          {format::durationMs(it.durationMs), it.durationMs},
+                          {format::bytes(it.bytes), qint64(it.bytes)},
+                          {format::durationMs(it.duration_ms), qint64(it.duration_ms)},
                           countCell(it.attempts),
-                          {it.offsets, {}, it.offsets},
+                          {qt(it.offsets), {}, qt(it.offsets)},
                           {result.section(u'\n', 0, 0), {}, result, failed}}});
     }
     const QString newest = lines.empty() ? QString() : lines.back().key;
@@ -137,30 +142,31 @@ void PipelineDetail::showProperties() {
     const auto add = [&lines](const QString& title, const QString& value) {
         if (!value.isEmpty()) lines.push_back({title, {{title, qint64(lines.size())}, {value, {}, value}}});
     };
-    add(tr("Source"), pipeline_.source.isEmpty() ? u"Direct PUT"_s : pipeline_.source);
-    add(tr("Topics"), pipeline_.topics.join(u", "_s));
-    add(tr("Consumer group"), pipeline_.group);
-    add(tr("Target"), pipeline_.target);
-    if (pipeline_.isMapping()) add(u"UUID"_s, pipeline_.id);
-    add(u"ARN"_s, pipeline_.arn);
+    add(tr("Source"), pipeline_.source.empty() ? u"Direct PUT"_s : qt(pipeline_.source));
+    add(tr("Topics"), qtList(pipeline_.topics).join(u", "_s));
+    add(tr("Consumer group"), qt(pipeline_.group));
+    add(tr("Target"), qt(pipeline_.target));
+    if (pipeline_.is_mapping()) add(u"UUID"_s, qt(pipeline_.id));
+    add(u"ARN"_s, qt(pipeline_.arn));
     properties_->set(std::move(lines));
 }
 
-const PipelineBatch* PipelineDetail::selectedBatch() const {
+const pipelines::BatchSummary* PipelineDetail::selectedBatch() const {
     if (batches_->key().isEmpty()) return nullptr;
-    const auto found = std::ranges::find(pipeline_.batches, batches_->key().toLongLong(), &PipelineBatch::id);
+    const auto found =
+        std::ranges::find(pipeline_.batches, batches_->key().toLongLong(), &pipelines::BatchSummary::id);
     return found == pipeline_.batches.end() ? nullptr : &*found;
 }
 
 void PipelineDetail::updateButtons() {
-    const PipelineBatch* batch = selectedBatch();
+    const pipelines::BatchSummary* batch = selectedBatch();
     const QString none = batch ? QString() : tr("Select a batch first.");
     enableUnless(inspect_,
-                 batch && !batch->canReplay ? tr("The event of this batch is no longer kept.") : none);
-    enableUnless(showObject_, batch && batch->key.isEmpty() ? tr("This batch wrote no object.") : none);
-    inspect_->setVisible(pipeline_.isMapping());
-    showObject_->setVisible(!pipeline_.isMapping() || showObject_->isEnabled());
-    browse_->setVisible(!pipeline_.isMapping());
+                 batch && !batch->can_replay ? tr("The event of this batch is no longer kept.") : none);
+    enableUnless(showObject_, batch && batch->key.empty() ? tr("This batch wrote no object.") : none);
+    inspect_->setVisible(pipeline_.is_mapping());
+    showObject_->setVisible(!pipeline_.is_mapping() || showObject_->isEnabled());
+    browse_->setVisible(!pipeline_.is_mapping());
 }
 
 } // namespace ui

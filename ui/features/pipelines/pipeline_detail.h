@@ -18,19 +18,19 @@ class PipelineDetail : public QWidget {
     Q_OBJECT
 public:
     PipelineDetail(ClusterContext& cluster, QWidget* parent);
-    void setPipeline(const Pipeline& pipeline);
+    void setPipeline(const PipelineStatus& pipeline);
 
 private:
     QWidget* buildButtons();
     void showBatches();
     void showProperties();
     void updateButtons();
-    const PipelineBatch* selectedBatch() const;
+    const pipelines::BatchSummary* selectedBatch() const;
     /// Offers "Edit function" if the target is a local command or URL.
     void checkLocalFunction();
 
     ClusterContext& cluster_;
-    Pipeline pipeline_;
+    PipelineStatus pipeline_;
     QLabel *problem_, *fix_, *buffer_;
     QTabWidget* tabs_;
     TableCard *batches_, *properties_;

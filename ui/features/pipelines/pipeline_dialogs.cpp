@@ -36,9 +36,9 @@ public:
 protected:
     /// Returns the first mistake in the fields, or an empty string.
     virtual QString mistake() const = 0;
-    virtual QList<AwsRequest> requests() const = 0;
+    virtual QList<aws::AnyRequest> requests() const = 0;
+    virtual bool isEditing() const = 0;
 
-    bool isEditing() const { return !description_.isEmpty(); }
     void openForm() {
         openWithAsyncAction(isEditing() ? tr("Save") : tr("Create"), "primary"_L1,
                             [this](const auto& conclude) {
@@ -93,7 +93,6 @@ protected:
     ClusterContext& context_;
     QTabWidget* tabs_;
     QFormLayout* rows_ = nullptr;
-    QJsonObject description_; ///< Of the pipeline that is edited. Empty for a new one.
 };
 
 class MappingDialog : public PipelineDialog {
@@ -115,8 +114,8 @@ public:
         topic_->setFocus();
         openForm();
     }
-    MappingDialog(ClusterContext& cluster, const QString& function, const QJsonObject& description,
-                  QWidget* parent)
+    MappingDialog(ClusterContext& cluster, const QString& function,
+                  const aws::lambda::EventSourceMappingConfiguration& description, QWidget* parent)
         : PipelineDialog(cluster, tr("Edit the mapping to %1").arg(function),
                          tr("The mapping continues from its committed offsets."), parent) {
         description_ = description;
@@ -209,16 +208,18 @@ private:
         entered.secretArn = secret_->text().trimmed();
         return entered;
     }
+    bool isEditing() const override { return description_.has_value(); }
     QString mistake() const override {
         if (isEditing()) return settingsError(values());
         return startsAtTime() && !time_->timeMs() ? TimeEdit::help() : formError(values());
     }
-    QList<AwsRequest> requests() const override {
-        return isEditing() ? updateRequests(values(), description_) : createRequests(values(), clusterArn_);
+    QList<aws::AnyRequest> requests() const override {
+        return isEditing() ? updateRequests(values(), *description_) : createRequests(values(), clusterArn_);
     }
 
     static constexpr int no_max_age = 59; ///< One below AWS's minimum.
     QString clusterArn_;
+    std::optional<aws::lambda::EventSourceMappingConfiguration> description_;
     QSpinBox *batchSize_, *window_, *retries_, *maxAge_;
     QPlainTextEdit* filters_;
     QCheckBox *bisect_, *partial_;
@@ -247,8 +248,8 @@ public:
         name_->setFocus();
         openForm();
     }
-    StreamDialog(ClusterContext& cluster, const QString& name, const QJsonObject& description,
-                 QWidget* parent)
+    StreamDialog(ClusterContext& cluster, const QString& name,
+                 const aws::firehose::DeliveryStreamDescription& description, QWidget* parent)
         : PipelineDialog(cluster, tr("Edit the stream %1").arg(name),
                          tr("Objects that are already in S3 do not change."), parent) {
         description_ = description;
@@ -274,9 +275,9 @@ private:
         addTab(tr("Transformation"));
         function_ = new FunctionFields(context_, *rows_, tr("Function"), true);
         if (!initial.transformation.name.isEmpty()) function_->choose(initial.transformation.name);
-        context_.account().call(u"riparium:ListBuckets"_s, {}, this, [this](const QJsonObject& response) {
+        context_.account().call(aws::riparium::ListBuckets{}, this, [this](const auto& response) {
             QStringList names;
-            for (const QJsonValue it : response["buckets"_L1].toArray()) names << it["name"_L1].toString();
+            for (const auto& it : *response.buckets) names << qt(*it.name);
             setSuggestions(*bucket_, names);
         });
     }
@@ -318,12 +319,14 @@ private:
         entered.fromEarliest = position_->currentData().toBool();
         return entered;
     }
+    bool isEditing() const override { return description_.has_value(); }
     QString mistake() const override { return isEditing() ? settingsError(values()) : formError(values()); }
-    QList<AwsRequest> requests() const override {
-        return isEditing() ? updateRequests(values(), description_) : createRequests(values(), clusterArn_);
+    QList<aws::AnyRequest> requests() const override {
+        return isEditing() ? updateRequests(values(), *description_) : createRequests(values(), clusterArn_);
     }
 
     QString clusterArn_;
+    std::optional<aws::firehose::DeliveryStreamDescription> description_;
     // These three are null while editing.
     QLineEdit* name_ = nullptr;
     QComboBox* topic_ = nullptr;
@@ -346,10 +349,14 @@ QDialog* openStreamDialog(ClusterContext& cluster, const QString& clusterArn, QW
     return new StreamDialog(cluster, clusterArn, window);
 }
 
-QDialog* openEditDialog(ClusterContext& cluster, const Pipeline& pipeline, const QJsonObject& description,
-                        QWidget* window) {
-    if (pipeline.isMapping()) return new MappingDialog(cluster, pipeline.name(), description, window);
-    return new StreamDialog(cluster, pipeline.name(), description, window);
+QDialog* openEditDialog(ClusterContext& cluster, const QString& function,
+                        const aws::lambda::GetEventSourceMapping::Response& mapping, QWidget* window) {
+    return new MappingDialog(cluster, function, mapping, window);
+}
+
+QDialog* openEditDialog(ClusterContext& cluster, const QString& name,
+                        const aws::firehose::DescribeDeliveryStream::Response& stream, QWidget* window) {
+    return new StreamDialog(cluster, name, *stream.delivery_stream_description, window);
 }
 
 QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& clusterArn, const QString& name,

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/core/panes/cluster_context.h"
-#include "ui/features/pipelines/pipeline.h"
+#include "ui/features/pipelines/pipeline_requests.h"
 
 class QDialog;
 class QWidget;
@@ -13,9 +13,10 @@ namespace ui {
 /// Each opens and returns a dialog, which is accepted once the account has made the change.
 QDialog* openMappingDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* window);
 QDialog* openStreamDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* window);
-/// `description` is the response to describeRequest().
-QDialog* openEditDialog(ClusterContext& cluster, const Pipeline& pipeline, const QJsonObject& description,
-                        QWidget* window);
+QDialog* openEditDialog(ClusterContext& cluster, const QString& function,
+                        const aws::lambda::GetEventSourceMapping::Response& mapping, QWidget* window);
+QDialog* openEditDialog(ClusterContext& cluster, const QString& name,
+                        const aws::firehose::DescribeDeliveryStream::Response& stream, QWidget* window);
 QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& clusterArn, const QString& name,
                                  QWidget* window);
 

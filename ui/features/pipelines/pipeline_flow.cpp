@@ -5,7 +5,6 @@
 #include "ui/features/msk/replicators_page.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 
-#include <QJsonArray>
 #include <QRegularExpression>
 
 namespace ui {
@@ -15,20 +14,21 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Matches a whole name against any of the patterns. The limit stops catastrophic backtracking.
-QRegularExpression anyOfPatterns(const QJsonValue& patterns) {
-    const QString any = patterns.toVariant().toStringList().join(u'|');
+QRegularExpression anyOfPatterns(const std::vector<std::string>& patterns) {
+    const QString any = qtList(patterns).join(u'|');
     return QRegularExpression(u"(*LIMIT_MATCH=10000)"_s + QRegularExpression::anchoredPattern(any));
 }
 
 /// Applies the replicator's patterns and naming to the topics of its source or its target.
-QStringList replicatedTopics(const QJsonObject& info, bool atSource, const QStringList& topics) {
-    const QJsonValue how = info["topicReplication"_L1];
-    const QRegularExpression include = anyOfPatterns(how["topicsToReplicate"_L1]),
-                             exclude = anyOfPatterns(how["topicsToExclude"_L1]);
+QStringList replicatedTopics(const aws::kafka::ReplicationInfoDescription& info, bool atSource,
+                             const QStringList& topics) {
+    const auto& how = *info.topic_replication;
+    const QRegularExpression include = anyOfPatterns(*how.topics_to_replicate),
+                             exclude = anyOfPatterns(*how.topics_to_exclude);
     if (!include.isValid() || !exclude.isValid()) return {};
-    const bool prefixed = !atSource && how["topicNameConfiguration"_L1]["type"_L1] != "IDENTICAL"_L1;
-    const QString prefix = prefixed ? info["sourceKafkaClusterAlias"_L1].toString() + u'.' : QString();
-    const QString fromTarget = info["targetKafkaClusterAlias"_L1].toString() + u'.';
+    const bool prefixed = !atSource && *how.topic_name_configuration->type != "IDENTICAL";
+    const QString prefix = prefixed ? qt(*info.source_kafka_cluster_alias) + u'.' : QString();
+    const QString fromTarget = qt(*info.target_kafka_cluster_alias) + u'.';
     QStringList replicated;
     for (const QString& topic : topics) {
         const QString original = topic.mid(prefix.size());
@@ -39,27 +39,28 @@ QStringList replicatedTopics(const QJsonObject& info, bool atSource, const QStri
     return replicated;
 }
 
-FlowStage pipelineStage(const Pipeline& pipeline, qint64 nowMs) {
+FlowStage pipelineStage(const PipelineStatus& pipeline, qint64 nowMs) {
     FlowStage stage;
-    stage.node = {.id = u"pipeline/"_s + pipeline.arn,
+    stage.node = {.id = u"pipeline/"_s + qt(pipeline.arn),
                   .kind = FlowKind::pipeline,
-                  .caption = pipeline.isMapping() ? u"Lambda"_s : u"Firehose"_s,
-                  .name = pipeline.name(),
-                  .status = joinFacts({pipeline.problem.isEmpty() ? pipeline.state : DataFlow::tr("Failing"),
-                                       lagFact(pipeline.lag)}),
-                  .health = pipeline.problem.isEmpty() ? FlowHealth::ok : FlowHealth::failed,
-                  .problem = (pipeline.problem + u' ' + pipeline.fix).trimmed(),
+                  .caption = pipeline.is_mapping() ? u"Lambda"_s : u"Firehose"_s,
+                  .name = pipelineName(pipeline),
+                  .status =
+                      joinFacts({pipeline.problem.empty() ? qt(pipeline.state) : DataFlow::tr("Failing"),
+                                 lagFact(pipeline.lag)}),
+                  .health = pipeline.problem.empty() ? FlowHealth::ok : FlowHealth::failed,
+                  .problem = (qt(pipeline.problem) + u' ' + qt(pipeline.fix)).trimmed(),
                   .page = u"pipelines"_s,
-                  .path = {pipeline.arn}};
+                  .path = {qt(pipeline.arn)}};
     // A self-managed source may be another cluster. If it is this one, its traffic shows that.
-    if (pipeline.readsMskCluster()) stage.reads = pipeline.topics;
-    stage.groups << pipeline.group;
-    stage.clientIds << (pipeline.isMapping() ? u"lambda-"_s + pipeline.id : pipeline.group);
-    if (pipeline.isMapping()) return stage;
+    if (pipeline.reads_msk_cluster()) stage.reads = qtList(pipeline.topics);
+    stage.groups << qt(pipeline.group);
+    stage.clientIds << (pipeline.is_mapping() ? u"lambda-"_s + qt(pipeline.id) : qt(pipeline.group));
+    if (pipeline.is_mapping()) return stage;
     stage.sink = externalNode(false, u"S3"_s, s3PathOf(pipeline).first());
-    if (pipeline.problem.isEmpty() && pipeline.nextFlushMs >= nowMs + 1000)
+    if (pipeline.problem.empty() && pipeline.next_flush >= nowMs + 1000)
         stage.node.status =
-            DataFlow::tr("flush in %1").arg(format::durationMs((pipeline.nextFlushMs - nowMs) / 1000 * 1000));
+            DataFlow::tr("flush in %1").arg(format::durationMs((pipeline.next_flush - nowMs) / 1000 * 1000));
     return stage;
 }
 
@@ -72,8 +73,8 @@ public:
 
     void addTo(FlowInputs& inputs) const override {
         const PipelineMonitor& monitor = PipelineMonitor::of(cluster_);
-        for (const Pipeline& it : monitor.pipelines())
-            if (!it.source.isEmpty())
+        for (const PipelineStatus& it : monitor.pipelines())
+            if (!it.source.empty())
                 inputs.stages.push_back(pipelineStage(it, QDateTime::currentMSecsSinceEpoch()));
         if (replicators_.empty() || monitor.clusterArn().isEmpty()) return;
         QStringList topics;
@@ -85,26 +86,26 @@ public:
 
 private:
     struct Replicator {
-        QJsonObject description;
+        ReplicatorDescription description;
         std::optional<qint64> lag;
     };
 
     void pollReplicators() {
         if (!cluster_.account().isOpen()) return;
-        cluster_.account().call(u"kafka:ListReplicators"_s, {{u"maxResults"_s, 100}}, this,
-                                [this](const QJsonObject& response) {
-                                    auto before = std::exchange(replicators_, {});
-                                    for (const QJsonValue it : response["replicators"_L1].toArray()) {
-                                        const QString arn = it["replicatorArn"_L1].toString();
-                                        replicators_[arn] = before[arn];
-                                        describeReplicator(arn, it["replicatorName"_L1].toString());
-                                    }
-                                });
+        const auto listed = [this](const aws::kafka::ListReplicators::Response& response) {
+            auto before = std::exchange(replicators_, {});
+            for (const auto& it : *response.replicators) {
+                const QString arn = qt(*it.replicator_arn);
+                replicators_[arn] = before[arn];
+                describeReplicator(arn, qt(*it.replicator_name));
+            }
+        };
+        cluster_.account().call(aws::kafka::ListReplicators{.max_results = 100}, this, listed);
     }
 
     void describeReplicator(const QString& arn, const QString& name) {
-        cluster_.account().call(u"kafka:DescribeReplicator"_s, {{u"replicatorArn"_s, arn}}, this,
-                                [this, arn](const QJsonObject& description) {
+        cluster_.account().call(aws::kafka::DescribeReplicator{arn.toStdString()}, this,
+                                [this, arn](const ReplicatorDescription& description) {
                                     if (replicators_.contains(arn))
                                         replicators_[arn].description = description;
                                 });
@@ -123,20 +124,20 @@ FlowContributor* makePipelineFlow(FlowSources& sources) {
     return new PipelineFlow(sources);
 }
 
-std::optional<FlowStage> replicatorStage(const QJsonObject& description, std::optional<qint64> lag,
+std::optional<FlowStage> replicatorStage(const ReplicatorDescription& description, std::optional<qint64> lag,
                                          const QString& clusterArn, const QStringList& topics) {
     const QString source = replicatorClusterArn(description, u"source"_s),
                   target = replicatorClusterArn(description, u"target"_s);
     if (source != clusterArn && target != clusterArn) return std::nullopt;
     const bool atSource = source == clusterArn;
-    const QString state = description["replicatorState"_L1].toString();
+    const QString state = qt(*description.replicator_state);
     FlowStage stage;
-    stage.node = {.id = u"replicator/"_s + description["replicatorArn"_L1].toString(),
+    stage.node = {.id = u"replicator/"_s + qt(*description.replicator_arn),
                   .kind = FlowKind::pipeline,
                   .caption = u"MSK Replicator"_s,
-                  .name = description["replicatorName"_L1].toString(),
+                  .name = qt(*description.replicator_name),
                   .status = joinFacts({state, lagFact(lag)}),
-                  .problem = description["stateInfo"_L1]["message"_L1].toString(),
+                  .problem = qt(*description.state_info->message),
                   .page = u"replicators"_s};
     if (!stage.node.problem.isEmpty()) stage.node.health = FlowHealth::warning;
     if (state == "FAILED"_L1) stage.node.health = FlowHealth::failed;

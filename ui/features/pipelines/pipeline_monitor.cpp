@@ -1,6 +1,6 @@
 #include "ui/features/pipelines/pipeline_monitor.h"
+#include "aws/types/riparium.h"
 
-#include <QJsonArray>
 #include <QSettings>
 #include <algorithm>
 #include <chrono>
@@ -38,15 +38,15 @@ PipelineMonitor::PipelineMonitor(ClusterContext& cluster) : QObject(&cluster), c
         timer_.start(0);
 }
 
-const Pipeline* PipelineMonitor::pipeline(const QString& arn) const {
-    const auto found = std::ranges::find(pipelines_, arn, &Pipeline::arn);
+const PipelineStatus* PipelineMonitor::pipeline(const QString& arn) const {
+    const auto found = std::ranges::find(pipelines_, arn.toStdString(), &PipelineStatus::arn);
     return found == pipelines_.end() ? nullptr : &*found;
 }
 
-std::vector<const Pipeline*> PipelineMonitor::withProblems() const {
-    std::vector<const Pipeline*> found;
-    for (const Pipeline& it : pipelines_)
-        if (cluster_.isRunning() && !it.problem.isEmpty()) found.push_back(&it);
+std::vector<const PipelineStatus*> PipelineMonitor::withProblems() const {
+    std::vector<const PipelineStatus*> found;
+    for (const PipelineStatus& it : pipelines_)
+        if (cluster_.isRunning() && !it.problem.empty()) found.push_back(&it);
     return found;
 }
 
@@ -61,8 +61,8 @@ void PipelineMonitor::refresh() {
     timer_.stop();
     const int sequence = ++pollSequence_;
     if (!clusterArn_.isEmpty()) return describePipelines(sequence);
-    const auto adopted = [this, sequence](const QJsonObject& response) {
-        clusterArn_ = response["clusterArn"_L1].toString();
+    const auto adopted = [this, sequence](const QString& clusterArn) {
+        clusterArn_ = clusterArn;
         describePipelines(sequence);
     };
     cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, adopted,
@@ -71,20 +71,19 @@ void PipelineMonitor::refresh() {
 
 void PipelineMonitor::describePipelines(int sequence) {
     cluster_.account().call(
-        u"riparium:DescribePipelines"_s, {}, this,
-        [this, sequence](const QJsonObject& response) {
-            if (sequence == pollSequence_) onDescribed(response);
+        aws::riparium::DescribePipelines{}, this,
+        [this, sequence](const auto& response) {
+            if (sequence == pollSequence_) onDescribed(*response.pipelines);
         },
         [this, sequence](const QString& why) { onFailed(sequence, why); });
 }
 
-void PipelineMonitor::onDescribed(const QJsonObject& response) {
+void PipelineMonitor::onDescribed(const std::vector<PipelineStatus>& all) {
     const bool wasLoaded = std::exchange(loaded_, true), wasEmpty = pipelines_.empty();
     pipelines_.clear();
     failure_.clear();
-    for (const QJsonValue json : response["pipelines"_L1].toArray())
-        if (Pipeline it = parsePipeline(json); it.source == clusterArn_ || !it.readsMskCluster())
-            pipelines_.push_back(std::move(it));
+    for (const PipelineStatus& it : all)
+        if (it.source == clusterArn_.toStdString() || !it.reads_msk_cluster()) pipelines_.push_back(it);
     timer_.start(page_ && page_->isVisible() && !pipelines_.empty() ? 1s : idle_pipeline_poll);
     if (!wasLoaded || wasEmpty != pipelines_.empty()) rememberPipelines(!pipelines_.empty());
     if (!wasLoaded || !wasEmpty || !pipelines_.empty()) emit changed();

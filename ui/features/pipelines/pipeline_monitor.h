@@ -23,11 +23,11 @@ public:
     static const PipelineMonitor* find(const ClusterContext& cluster);
 
     /// The pipelines that read this cluster, and those that belong to no MSK cluster, such as Direct PUT.
-    const std::vector<Pipeline>& pipelines() const { return pipelines_; }
+    const std::vector<PipelineStatus>& pipelines() const { return pipelines_; }
     /// Returns null if there is no such pipeline.
-    const Pipeline* pipeline(const QString& arn) const;
+    const PipelineStatus* pipeline(const QString& arn) const;
     /// The pipelines that have a problem. Empty while the cluster is not running, because they then wait.
-    std::vector<const Pipeline*> withProblems() const;
+    std::vector<const PipelineStatus*> withProblems() const;
     /// Empty until it has been loaded.
     const QString& clusterArn() const { return clusterArn_; }
     /// Why the cluster cannot have pipelines now, or an empty string.
@@ -44,13 +44,13 @@ signals:
 private:
     explicit PipelineMonitor(ClusterContext& cluster);
     void describePipelines(int sequence);
-    void onDescribed(const QJsonObject& response);
+    void onDescribed(const std::vector<PipelineStatus>& all);
     void onFailed(int sequence, const QString& failure);
     bool remembersPipelines() const;
     void rememberPipelines(bool exist) const;
 
     ClusterContext& cluster_;
-    std::vector<Pipeline> pipelines_;
+    std::vector<PipelineStatus> pipelines_;
     QString clusterArn_, failure_;
     int pollSequence_ = 0;
     bool loaded_ = false; ///< The last poll succeeded.

@@ -1,10 +1,9 @@
 #include "ui/features/pipelines/pipeline_requests.h"
+#include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QUrl>
-#include <algorithm>
 
 namespace ui {
 
@@ -16,18 +15,14 @@ struct PipelineRequests {
     Q_DECLARE_TR_FUNCTIONS(ui::PipelineRequests)
 };
 
-QString regionOfArn(const QString& arn) {
-    return arn.section(u':', 3, 3);
+std::string regionOfArn(const QString& arn) {
+    return arn.section(u':', 3, 3).toStdString();
 }
 
-/// The function is in the cluster's region and account.
-QString functionArnOf(const FunctionForm& function, const QString& clusterArn) {
-    if (function.name.startsWith("arn:"_L1)) return function.name;
-    return u"arn:aws:lambda:%1:function:%2"_s.arg(clusterArn.section(u':', 3, 4), function.name);
-}
-
-QString bucketArnOf(const QString& bucket) {
-    return u"arn:aws:s3:::"_s + bucket;
+/// The function is in the region of `ownerArn`. Empty for no function.
+std::string functionArnOf(const FunctionForm& function, const QString& ownerArn) {
+    if (function.kind == FunctionForm::Kind::none) return {};
+    return aws::function_arn(function.name.toStdString(), regionOfArn(ownerArn));
 }
 
 QStringList filterPatterns(const MappingForm& form) {
@@ -37,116 +32,92 @@ QStringList filterPatterns(const MappingForm& form) {
     return patterns;
 }
 
-/// The members of `after` that differ from `before`.
-QJsonObject changedMembers(const QJsonObject& before, QJsonObject after) {
-    for (auto it = before.begin(); it != before.end(); ++it)
-        if (after.value(it.key()) == it.value()) after.remove(it.key());
-    return after;
+aws::MappingErrorHandling errorHandlingOf(const MappingForm& form) {
+    std::string destination = form.failureDestination.toStdString();
+    if (destination.starts_with("s3://")) destination = aws::bucket_arn(destination.substr(5));
+    return {form.retries, form.maxAgeSeconds, form.bisect, form.partialResponses, destination};
 }
 
-/// The members that creation and update share. An option that is off has the value that turns it off.
-QJsonObject mappingSettings(const MappingForm& form) {
-    QJsonArray filters, responseTypes;
-    for (const QString& pattern : filterPatterns(form)) filters << QJsonObject{{u"Pattern"_s, pattern}};
-    if (form.partialResponses) responseTypes << u"ReportBatchItemFailures"_s;
-    QString destination = form.failureDestination;
-    if (destination.startsWith("s3://"_L1)) destination = bucketArnOf(destination.mid(5));
-    QJsonObject destinations;
-    if (!destination.isEmpty()) destinations["OnFailure"_L1] = QJsonObject{{u"Destination"_s, destination}};
-    QJsonObject in{{u"BatchSize"_s, form.batchSize},
-                   {u"FilterCriteria"_s, QJsonObject{{u"Filters"_s, filters}}},
-                   {u"MaximumRetryAttempts"_s, form.retries},
-                   {u"MaximumRecordAgeInSeconds"_s, form.maxAgeSeconds},
-                   {u"BisectBatchOnFunctionError"_s, form.bisect},
-                   {u"FunctionResponseTypes"_s, responseTypes},
-                   {u"DestinationConfig"_s, destinations}};
-    if (form.windowSeconds >= 0) in["MaximumBatchingWindowInSeconds"_L1] = form.windowSeconds;
-    // AWS accepts these options, and Kafka destinations, only in provisioned mode.
-    if (form.retries >= 0 || form.maxAgeSeconds >= 0 || form.bisect || form.partialResponses ||
-        destination.startsWith("kafka://"_L1))
-        in["ProvisionedPollerConfig"_L1] = QJsonObject{{u"MinimumPollers"_s, 1}};
+/// The settings that differ from `before`. An empty list or structure turns an option off.
+template <class Request>
+Request mappingChanges(const MappingForm& before, const MappingForm& form) {
+    Request in;
+    if (form.batchSize != before.batchSize) in.batch_size = form.batchSize;
+    if (form.windowSeconds != before.windowSeconds && form.windowSeconds >= 0)
+        in.maximum_batching_window_in_seconds = form.windowSeconds;
+    if (filterPatterns(form) != filterPatterns(before)) {
+        auto& filters = in.filter_criteria.edit().filters.edit();
+        for (const QString& pattern : filterPatterns(form)) filters.push_back({pattern.toStdString()});
+    }
+    if (form.retries != before.retries) in.maximum_retry_attempts = form.retries;
+    if (form.maxAgeSeconds != before.maxAgeSeconds) in.maximum_record_age_in_seconds = form.maxAgeSeconds;
+    if (form.bisect != before.bisect) in.bisect_batch_on_function_error = form.bisect;
+    if (form.partialResponses != before.partialResponses) {
+        auto& types = in.function_response_types.edit();
+        if (form.partialResponses) types = {"ReportBatchItemFailures"};
+    }
+    const aws::MappingErrorHandling old = errorHandlingOf(before), handling = errorHandlingOf(form);
+    if (handling.destination != old.destination) {
+        auto& config = in.destination_config.edit();
+        if (!handling.destination.empty()) config.on_failure.edit().destination = handling.destination;
+    }
+    if (!old.required_pollers()) in.provisioned_poller_config = handling.required_pollers();
     return in;
 }
 
-/// The members of an S3 destination that creation and update share, except the processors.
-QJsonObject streamSettings(const StreamForm& form) {
-    return {{u"BucketARN"_s, bucketArnOf(form.bucket)},
-            {u"Prefix"_s, form.prefix},
-            {u"ErrorOutputPrefix"_s, form.errorPrefix},
-            {u"CompressionFormat"_s, form.compression},
-            {u"BufferingHints"_s,
-             QJsonObject{{u"SizeInMBs"_s, form.bufferMib}, {u"IntervalInSeconds"_s, form.bufferSeconds}}}};
+/// The settings that differ from `before`, which has the processors `current`. `ownerArn` gives the region.
+template <class Destination>
+Destination streamChanges(const StreamForm& before, const StreamForm& form, const QString& ownerArn,
+                          const aws::firehose::ProcessingConfiguration& current = {}) {
+    Destination to;
+    if (form.bucket != before.bucket) to.bucket_arn = aws::bucket_arn(form.bucket.toStdString());
+    if (form.prefix != before.prefix) to.prefix = form.prefix.toStdString();
+    if (form.errorPrefix != before.errorPrefix) to.error_output_prefix = form.errorPrefix.toStdString();
+    if (form.compression != before.compression) to.compression_format = form.compression.toStdString();
+    if (form.bufferMib != before.bufferMib || form.bufferSeconds != before.bufferSeconds)
+        to.buffering_hints.edit() = {form.bufferMib, form.bufferSeconds};
+    const aws::StreamProcessing processing{functionArnOf(form.transformation, ownerArn), form.newlines};
+    if (processing != aws::StreamProcessing::of(current))
+        to.processing_configuration = processing.configuration(current);
+    return to;
 }
 
-/// Returns the index of the first object whose `member` is `value`, or -1.
-qsizetype indexWhere(const QJsonArray& objects, QLatin1StringView member, QLatin1StringView value) {
-    for (qsizetype i = 0; i < objects.size(); ++i)
-        if (objects[i][member].toString() == value) return i;
-    return -1;
-}
-
-QJsonValue s3DestinationOf(const QJsonObject& description) {
-    return description["DeliveryStreamDescription"_L1]["Destinations"_L1][0]
-                      ["ExtendedS3DestinationDescription"_L1];
-}
-
-QJsonArray enabledProcessors(const QJsonValue& destination) {
-    const QJsonValue processing = destination["ProcessingConfiguration"_L1];
-    return processing["Enabled"_L1].toBool() ? processing["Processors"_L1].toArray() : QJsonArray();
-}
-
-/// Applies the form to `processors`, and keeps their other parameters. `ownerArn` gives the region.
-QJsonArray streamProcessors(const StreamForm& form, const QString& ownerArn, QJsonArray processors = {}) {
-    const qsizetype lambda = indexWhere(processors, "Type"_L1, "Lambda"_L1);
-    QJsonArray parameters;
-    if (lambda >= 0) parameters = processors.takeAt(lambda)["Parameters"_L1].toArray();
-    if (form.transformation.kind != FunctionForm::Kind::none) {
-        const QJsonObject arn{{u"ParameterName"_s, u"LambdaArn"_s},
-                              {u"ParameterValue"_s, functionArnOf(form.transformation, ownerArn)}};
-        if (const qsizetype old = indexWhere(parameters, "ParameterName"_L1, "LambdaArn"_L1); old >= 0)
-            parameters.replace(old, arn);
-        else
-            parameters << arn;
-        processors.insert(std::max<qsizetype>(lambda, 0),
-                          QJsonObject{{u"Type"_s, u"Lambda"_s}, {u"Parameters"_s, parameters}});
-    }
-    const qsizetype delimiter = indexWhere(processors, "Type"_L1, "AppendDelimiterToRecord"_L1);
-    if (form.newlines && delimiter < 0) processors << QJsonObject{{u"Type"_s, u"AppendDelimiterToRecord"_s}};
-    if (!form.newlines && delimiter >= 0) processors.removeAt(delimiter);
-    return processors;
+aws::firehose::DestinationDescription
+destinationOfStream(const aws::firehose::DeliveryStreamDescription& stream) {
+    return stream.destinations->empty() ? aws::firehose::DestinationDescription()
+                                        : stream.destinations->front();
 }
 
 /// Creates the bucket and the local function that a stream needs.
-QList<AwsRequest> streamPrerequisites(const StreamForm& form, const QString& ownerArn) {
-    QList<AwsRequest> requests;
+QList<aws::AnyRequest> streamPrerequisites(const StreamForm& form, const QString& ownerArn) {
+    QList<aws::AnyRequest> requests;
     if (form.createBucket)
-        requests << AwsRequest{u"riparium:CreateBucket"_s,
-                               {{u"bucket"_s, form.bucket}, {u"region"_s, regionOfArn(ownerArn)}}};
+        requests << aws::riparium::CreateBucket{form.bucket.toStdString(), regionOfArn(ownerArn)};
     if (form.transformation.isLocal()) requests << putFunctionRequest(form.transformation, ownerArn);
     return requests;
 }
 
 } // namespace
 
-void callInOrder(AccountLink& account, QList<AwsRequest> requests, QObject* context,
+void callInOrder(AccountLink& account, QList<aws::AnyRequest> requests, QObject* context,
                  const std::function<void(const QString& failure)>& conclude) {
     if (requests.isEmpty()) return conclude({});
-    const AwsRequest first = requests.takeFirst();
-    const auto next = [&account, requests, context, conclude](const QJsonObject&) {
+    const aws::AnyRequest first = requests.takeFirst();
+    const auto next = [&account, requests, context, conclude](const auto&) {
         callInOrder(account, requests, context, conclude);
     };
-    account.call(first.operation, first.input, context, next, conclude);
+    account.call(first, context, next, conclude);
 }
 
-std::vector<FunctionForm> parseLocalFunctions(const QJsonObject& response) {
+std::vector<FunctionForm> parseLocalFunctions(const aws::riparium::LocalFunctionList& response) {
     std::vector<FunctionForm> functions;
-    for (const QJsonValue it : response["functions"_L1].toArray()) {
-        const QString url = it["url"_L1].toString();
+    for (const auto& it : *response.functions) {
+        const QString url = qt(*it.url);
         functions.push_back({.kind = url.isEmpty() ? FunctionForm::Kind::command : FunctionForm::Kind::url,
-                             .name = it["name"_L1].toString(),
-                             .location = url.isEmpty() ? it["command"_L1].toString() : url,
-                             .timeoutSeconds = it["timeoutSeconds"_L1].toInt(),
-                             .roleArn = it["roleArn"_L1].toString()});
+                             .name = qt(*it.name),
+                             .location = url.isEmpty() ? qt(*it.command) : url,
+                             .timeoutSeconds = int(*it.timeout_seconds),
+                             .roleArn = qt(*it.role_arn)});
     }
     return functions;
 }
@@ -190,143 +161,108 @@ QString settingsError(const StreamForm& form) {
     return formError(form.transformation);
 }
 
-AwsRequest putFunctionRequest(const FunctionForm& form, const QString& clusterArn) {
-    QJsonObject in{{u"name"_s, form.name},
-                   {form.kind == FunctionForm::Kind::url ? u"url"_s : u"command"_s, form.location},
-                   {u"timeoutSeconds"_s, form.timeoutSeconds},
-                   {u"region"_s, regionOfArn(clusterArn)}};
-    if (!form.roleArn.isEmpty()) in["roleArn"_L1] = form.roleArn;
-    return {u"riparium:PutLocalFunction"_s, in};
+aws::AnyRequest putFunctionRequest(const FunctionForm& form, const QString& clusterArn) {
+    aws::riparium::PutLocalFunction in{.name = form.name.toStdString(),
+                                       .timeout_seconds = form.timeoutSeconds};
+    (form.kind == FunctionForm::Kind::url ? in.url : in.command) = form.location.toStdString();
+    if (!form.roleArn.isEmpty()) in.role_arn = form.roleArn.toStdString();
+    return {in, regionOfArn(clusterArn)};
 }
 
-QList<AwsRequest> createRequests(const MappingForm& form, const QString& clusterArn) {
-    QJsonObject in = changedMembers(mappingSettings({}), mappingSettings(form));
-    in["FunctionName"_L1] = functionArnOf(form.function, clusterArn);
-    in["EventSourceArn"_L1] = clusterArn;
-    in["Topics"_L1] = QJsonArray{form.topic};
-    in["StartingPosition"_L1] = form.startingPosition;
-    in["BatchSize"_L1] = form.batchSize;
-    if (form.startingPosition == "AT_TIMESTAMP"_L1)
-        in["StartingPositionTimestamp"_L1] = static_cast<double>(form.startingTimeMs) / 1000;
+QList<aws::AnyRequest> createRequests(const MappingForm& form, const QString& clusterArn) {
+    auto in = mappingChanges<aws::lambda::CreateEventSourceMapping>({}, form);
+    in.function_name = functionArnOf(form.function, clusterArn);
+    in.event_source_arn = clusterArn.toStdString();
+    in.topics.edit() = {form.topic.toStdString()};
+    in.starting_position = form.startingPosition.toStdString();
+    in.batch_size = form.batchSize;
+    if (form.startingPosition == "AT_TIMESTAMP"_L1) in.starting_position_timestamp = form.startingTimeMs;
     if (!form.group.isEmpty())
-        in["AmazonManagedKafkaEventSourceConfig"_L1] = QJsonObject{{u"ConsumerGroupId"_s, form.group}};
+        in.amazon_managed_kafka_event_source_config.edit().consumer_group_id = form.group.toStdString();
     if (!form.secretType.isEmpty())
-        in["SourceAccessConfigurations"_L1] =
-            QJsonArray{QJsonObject{{u"Type"_s, form.secretType}, {u"URI"_s, form.secretArn}}};
+        in.source_access_configurations.edit().push_back(
+            {form.secretType.toStdString(), form.secretArn.toStdString()});
 
-    QList<AwsRequest> requests;
+    QList<aws::AnyRequest> requests;
     if (form.function.isLocal()) requests << putFunctionRequest(form.function, clusterArn);
-    return requests << AwsRequest{u"lambda:CreateEventSourceMapping"_s, in};
+    return requests << in;
 }
 
-QList<AwsRequest> createRequests(const StreamForm& form, const QString& clusterArn) {
-    QJsonObject source{{u"MSKClusterARN"_s, clusterArn},
-                       {u"TopicName"_s, form.topic},
-                       {u"AuthenticationConfiguration"_s, QJsonObject{{u"Connectivity"_s, u"PRIVATE"_s}}}};
-    if (form.fromEarliest) source["ReadFromTimestamp"_L1] = 0;
-    QJsonObject destination = streamSettings(form);
-    if (form.prefix.isEmpty()) destination.remove("Prefix"_L1);
-    if (form.errorPrefix.isEmpty()) destination.remove("ErrorOutputPrefix"_L1);
-    if (const QJsonArray processors = streamProcessors(form, clusterArn); !processors.isEmpty())
-        destination["ProcessingConfiguration"_L1] =
-            QJsonObject{{u"Enabled"_s, true}, {u"Processors"_s, processors}};
-
-    QList<AwsRequest> requests = streamPrerequisites(form, clusterArn);
-    return requests << AwsRequest{u"firehose:CreateDeliveryStream"_s,
-                                  {{u"DeliveryStreamName"_s, form.name},
-                                   {u"DeliveryStreamType"_s, u"MSKAsSource"_s},
-                                   {u"MSKSourceConfiguration"_s, source},
-                                   {u"ExtendedS3DestinationConfiguration"_s, destination}}};
+QList<aws::AnyRequest> createRequests(const StreamForm& form, const QString& clusterArn) {
+    aws::firehose::CreateDeliveryStream in{.delivery_stream_name = form.name.toStdString()};
+    aws::set_msk_source(in, clusterArn.toStdString(), form.topic.toStdString(), form.fromEarliest);
+    const StreamForm blank{.bufferMib = 0, .compression = {}}; // The form's defaults must be sent too.
+    in.extended_s3_destination_configuration =
+        streamChanges<aws::firehose::ExtendedS3DestinationConfiguration>(blank, form, clusterArn);
+    return streamPrerequisites(form, clusterArn) << in;
 }
 
-AwsRequest enableRequest(const Pipeline& mapping, bool enabled) {
-    return {u"lambda:UpdateEventSourceMapping"_s,
-            {{u"UUID"_s, mapping.id}, {u"Enabled"_s, enabled}, {u"region"_s, mapping.region}}};
+aws::AnyRequest deleteRequest(const PipelineStatus& pipeline) {
+    if (pipeline.is_mapping()) return {aws::lambda::DeleteEventSourceMapping{pipeline.id}, pipeline.region};
+    return {aws::firehose::DeleteDeliveryStream{pipeline.id}, pipeline.region};
 }
 
-AwsRequest deleteRequest(const Pipeline& pipeline) {
-    if (pipeline.isMapping())
-        return {u"lambda:DeleteEventSourceMapping"_s,
-                {{u"UUID"_s, pipeline.id}, {u"region"_s, pipeline.region}}};
-    return {u"firehose:DeleteDeliveryStream"_s,
-            {{u"DeliveryStreamName"_s, pipeline.id}, {u"region"_s, pipeline.region}}};
-}
-
-AwsRequest describeRequest(const Pipeline& pipeline) {
-    return {pipeline.isMapping() ? u"lambda:GetEventSourceMapping"_s : u"firehose:DescribeDeliveryStream"_s,
-            deleteRequest(pipeline).input};
-}
-
-MappingForm parseMappingForm(const QJsonObject& description) {
+MappingForm parseMappingForm(const aws::lambda::EventSourceMappingConfiguration& description) {
     MappingForm form;
-    form.batchSize = description["BatchSize"_L1].toInt(form.batchSize);
-    form.windowSeconds = description["MaximumBatchingWindowInSeconds"_L1].toInt(-1);
+    form.batchSize = int(description.batch_size.value_or(form.batchSize));
+    form.windowSeconds = int(description.maximum_batching_window_in_seconds.value_or(-1));
     QStringList patterns;
     // A line break cannot be inside a JSON string, so a space means the same.
-    for (const QJsonValue filter : description["FilterCriteria"_L1]["Filters"_L1].toArray())
-        patterns << filter["Pattern"_L1].toString().replace(u'\n', u' ').replace(u'\r', u' ');
+    for (const aws::lambda::Filter& filter : *description.filter_criteria->filters)
+        patterns << qt(*filter.pattern).replace(u'\n', u' ').replace(u'\r', u' ');
     form.filters = patterns.join(u'\n');
-    form.retries = description["MaximumRetryAttempts"_L1].toInt(-1);
-    form.maxAgeSeconds = description["MaximumRecordAgeInSeconds"_L1].toInt(-1);
-    form.bisect = description["BisectBatchOnFunctionError"_L1].toBool();
-    form.partialResponses = !description["FunctionResponseTypes"_L1].toArray().isEmpty();
-    form.failureDestination =
-        description["DestinationConfig"_L1]["OnFailure"_L1]["Destination"_L1].toString();
+    form.retries = int(description.maximum_retry_attempts.value_or(-1));
+    form.maxAgeSeconds = int(description.maximum_record_age_in_seconds.value_or(-1));
+    form.bisect = *description.bisect_batch_on_function_error;
+    form.partialResponses = !description.function_response_types->empty();
+    form.failureDestination = qt(*description.destination_config->on_failure->destination);
     return form;
 }
 
-StreamForm parseStreamForm(const QJsonObject& description) {
-    const QJsonValue stream = description["DeliveryStreamDescription"_L1];
-    const QJsonValue destination = s3DestinationOf(description);
-    const QJsonArray processors = enabledProcessors(destination);
+StreamForm parseStreamForm(const aws::firehose::DeliveryStreamDescription& description) {
+    const auto destination = *destinationOfStream(description).extended_s3_destination_description;
+    const auto processing = aws::StreamProcessing::of(*destination.processing_configuration);
     StreamForm form;
-    form.name = stream["DeliveryStreamName"_L1].toString();
-    form.bucket = destination["BucketARN"_L1].toString().section(u':', -1);
-    form.prefix = destination["Prefix"_L1].toString();
-    form.errorPrefix = destination["ErrorOutputPrefix"_L1].toString();
-    form.bufferMib = destination["BufferingHints"_L1]["SizeInMBs"_L1].toInt(form.bufferMib);
-    form.bufferSeconds = destination["BufferingHints"_L1]["IntervalInSeconds"_L1].toInt(form.bufferSeconds);
-    form.compression = destination["CompressionFormat"_L1].toString(form.compression);
-    form.newlines = indexWhere(processors, "Type"_L1, "AppendDelimiterToRecord"_L1) >= 0;
-    const qsizetype lambda = indexWhere(processors, "Type"_L1, "Lambda"_L1);
-    if (lambda < 0) return form;
-    const QJsonArray parameters = processors[lambda]["Parameters"_L1].toArray();
-    const QString arn =
-        parameters.at(indexWhere(parameters, "ParameterName"_L1, "LambdaArn"_L1))["ParameterValue"_L1]
-            .toString();
+    form.name = qt(*description.delivery_stream_name);
+    form.bucket = qt(aws::bucket_name(*destination.bucket_arn));
+    form.prefix = qt(*destination.prefix);
+    form.errorPrefix = qt(*destination.error_output_prefix);
+    form.bufferMib = int(destination.buffering_hints->size_in_mbs.value_or(form.bufferMib));
+    form.bufferSeconds = int(destination.buffering_hints->interval_in_seconds.value_or(form.bufferSeconds));
+    if (destination.compression_format.is_set()) form.compression = qt(*destination.compression_format);
+    form.newlines = processing.newlines;
+    if (processing.function_arn.empty()) return form;
     form.transformation.kind = FunctionForm::Kind::emulator;
-    form.transformation.name = arn.section(u":function:"_s, -1);
-    if (functionArnOf(form.transformation, stream["DeliveryStreamARN"_L1].toString()) != arn)
-        form.transformation.name = arn; // It is in another region.
+    form.transformation.name = qt(processing.function_arn).section(u":function:"_s, -1);
+    if (functionArnOf(form.transformation, qt(*description.delivery_stream_arn)) != processing.function_arn)
+        form.transformation.name = qt(processing.function_arn); // It is in another region.
     return form;
 }
 
-QList<AwsRequest> updateRequests(const MappingForm& form, const QJsonObject& description) {
-    QJsonObject in = changedMembers(mappingSettings(parseMappingForm(description)), mappingSettings(form));
-    if (!description["ProvisionedPollerConfig"_L1].toObject().isEmpty())
-        in.remove("ProvisionedPollerConfig"_L1);
-    if (in.isEmpty()) return {};
-    in["UUID"_L1] = description["UUID"_L1];
-    in["region"_L1] = regionOfArn(description["EventSourceMappingArn"_L1].toString());
-    return {AwsRequest{u"lambda:UpdateEventSourceMapping"_s, in}};
+QList<aws::AnyRequest> updateRequests(const MappingForm& form,
+                                      const aws::lambda::EventSourceMappingConfiguration& description) {
+    auto in = mappingChanges<aws::lambda::UpdateEventSourceMapping>(parseMappingForm(description), form);
+    if (description.provisioned_poller_config.is_set()) in.provisioned_poller_config = {};
+    in.uuid = *description.uuid;
+    const aws::AnyRequest request(in, regionOfArn(qt(*description.event_source_mapping_arn)));
+    if (request.input.size() == 1) return {}; // It has only the UUID.
+    return {request};
 }
 
-QList<AwsRequest> updateRequests(const StreamForm& form, const QJsonObject& description) {
-    const QJsonValue stream = description["DeliveryStreamDescription"_L1];
-    const QString arn = stream["DeliveryStreamARN"_L1].toString();
-    QJsonObject changes = changedMembers(streamSettings(parseStreamForm(description)), streamSettings(form));
-    const QJsonArray before = enabledProcessors(s3DestinationOf(description));
-    if (const QJsonArray after = streamProcessors(form, arn, before); after != before)
-        changes["ProcessingConfiguration"_L1] =
-            QJsonObject{{u"Enabled"_s, !after.isEmpty()}, {u"Processors"_s, after}};
-    QList<AwsRequest> requests = streamPrerequisites(form, arn);
-    if (changes.isEmpty()) return requests;
-    return requests << AwsRequest{u"firehose:UpdateDestination"_s,
-                                  {{u"DeliveryStreamName"_s, stream["DeliveryStreamName"_L1]},
-                                   {u"CurrentDeliveryStreamVersionId"_s, stream["VersionId"_L1]},
-                                   {u"DestinationId"_s, stream["Destinations"_L1][0]["DestinationId"_L1]},
-                                   {u"ExtendedS3DestinationUpdate"_s, changes},
-                                   {u"region"_s, regionOfArn(arn)}}};
+QList<aws::AnyRequest> updateRequests(const StreamForm& form,
+                                      const aws::firehose::DeliveryStreamDescription& description) {
+    using Changes = aws::firehose::ExtendedS3DestinationUpdate;
+    const QString arn = qt(*description.delivery_stream_arn);
+    const auto destination = destinationOfStream(description);
+    const auto& processing = *destination.extended_s3_destination_description->processing_configuration;
+    const auto changes = streamChanges<Changes>(parseStreamForm(description), form, arn, processing);
+    QList<aws::AnyRequest> requests = streamPrerequisites(form, arn);
+    if (changes == Changes()) return requests;
+    const aws::firehose::UpdateDestination in{.delivery_stream_name = *description.delivery_stream_name,
+                                              .current_delivery_stream_version_id = *description.version_id,
+                                              .destination_id = *destination.destination_id,
+                                              .extended_s3_destination_update = changes};
+    return requests << aws::AnyRequest(in, regionOfArn(arn));
 }
 
 } // namespace ui

@@ -2,19 +2,16 @@
 // CreateEventSourceMapping and Firehose's CreateDeliveryStream. Pure functions, except callInOrder().
 #pragma once
 
+#include "aws/types/pipeline_rules.h"
+#include "aws/types/riparium.h"
 #include "ui/core/bridge/account_link.h"
 #include "ui/features/pipelines/pipeline.h"
 
 namespace ui {
 
-struct AwsRequest {
-    QString operation; ///< Such as "lambda:CreateEventSourceMapping".
-    QJsonObject input;
-};
-
 /// Sends the requests one after another and stops at the first failure. `conclude` receives its message, or
 /// an empty one, if `context` still exists. UI thread.
-void callInOrder(AccountLink& account, QList<AwsRequest> requests, QObject* context,
+void callInOrder(AccountLink& account, QList<aws::AnyRequest> requests, QObject* context,
                  const std::function<void(const QString& failure)>& conclude);
 
 struct FunctionForm {
@@ -29,8 +26,7 @@ struct FunctionForm {
     bool isLocal() const { return kind == Kind::command || kind == Kind::url; }
 };
 
-/// Parses the response of riparium:ListLocalFunctions.
-std::vector<FunctionForm> parseLocalFunctions(const QJsonObject& response);
+std::vector<FunctionForm> parseLocalFunctions(const aws::riparium::LocalFunctionList& response);
 
 struct MappingForm {
     QString topic;
@@ -70,22 +66,21 @@ QString settingsError(const MappingForm& form);
 QString settingsError(const StreamForm& form);
 
 /// REQUIRES: the form has no error.
-QList<AwsRequest> createRequests(const MappingForm& form, const QString& clusterArn);
-QList<AwsRequest> createRequests(const StreamForm& form, const QString& clusterArn);
+QList<aws::AnyRequest> createRequests(const MappingForm& form, const QString& clusterArn);
+QList<aws::AnyRequest> createRequests(const StreamForm& form, const QString& clusterArn);
 /// REQUIRES: the function is local.
-AwsRequest putFunctionRequest(const FunctionForm& form, const QString& clusterArn);
-AwsRequest enableRequest(const Pipeline& mapping, bool enabled);
-AwsRequest deleteRequest(const Pipeline& pipeline);
+aws::AnyRequest putFunctionRequest(const FunctionForm& form, const QString& clusterArn);
+aws::AnyRequest deleteRequest(const PipelineStatus& pipeline);
 
-/// GetEventSourceMapping or DescribeDeliveryStream. The functions below take its response as `description`.
-AwsRequest describeRequest(const Pipeline& pipeline);
 /// The settings that can be edited: batching, filters and error handling.
-MappingForm parseMappingForm(const QJsonObject& description);
+MappingForm parseMappingForm(const aws::lambda::EventSourceMappingConfiguration& description);
 /// The transformation's kind is `emulator` for any function, because the description has only its ARN.
-StreamForm parseStreamForm(const QJsonObject& description);
+StreamForm parseStreamForm(const aws::firehose::DeliveryStreamDescription& description);
 /// These send only what differs from `description`, so that settings which the form lacks are kept.
 /// REQUIRES: the form has no error.
-QList<AwsRequest> updateRequests(const MappingForm& form, const QJsonObject& description);
-QList<AwsRequest> updateRequests(const StreamForm& form, const QJsonObject& description);
+QList<aws::AnyRequest> updateRequests(const MappingForm& form,
+                                      const aws::lambda::EventSourceMappingConfiguration& description);
+QList<aws::AnyRequest> updateRequests(const StreamForm& form,
+                                      const aws::firehose::DeliveryStreamDescription& description);
 
 } // namespace ui

@@ -3,9 +3,11 @@
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
+#include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/pipeline_detail.h"
 #include "ui/features/pipelines/pipeline_dialogs.h"
 #include "ui/features/pipelines/pipeline_flow.h"
@@ -28,20 +30,20 @@ QString pipelineCount(const ClusterContext& cluster) {
     return problems > 0 ? u"⚠ %1"_s.arg(problems) : QString::number(monitor->pipelines().size());
 }
 
-Line pipelineLine(const Pipeline& it) {
-    const bool hasProblem = !it.problem.isEmpty();
-    const QString topics = it.topics.join(u", "_s);
-    return {it.arn,
-            {{it.name(), {}, it.target},
-             {it.isMapping() ? u"Lambda"_s : u"Firehose"_s},
+Line pipelineLine(const PipelineStatus& it) {
+    const bool hasProblem = !it.problem.empty();
+    const QString topics = qtList(it.topics).join(u", "_s);
+    return {qt(it.arn),
+            {{pipelineName(it), {}, qt(it.target)},
+             {it.is_mapping() ? u"Lambda"_s : u"Firehose"_s},
              {topics, {}, topics},
-             {hasProblem ? PipelinesPage::tr("%1, with a problem").arg(it.state) : it.state,
+             {hasProblem ? PipelinesPage::tr("%1, with a problem").arg(qt(it.state)) : qt(it.state),
               {},
-              it.problem,
+              qt(it.problem),
               hasProblem},
              countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet")),
-             countCell(it.deliveredRecords, PipelinesPage::tr("Records since Riparium started")),
-             countCell(it.failedRecords, PipelinesPage::tr("Records since Riparium started"))}};
+             countCell(it.delivered_records, PipelinesPage::tr("Records since Riparium started")),
+             countCell(it.failed_records, PipelinesPage::tr("Records since Riparium started"))}};
 }
 
 } // namespace
@@ -75,8 +77,9 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(PipelineMonitor::of(cluster)) {
     delete_ = makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); });
     toggle_ = makeButton({}, "togglePipeline", this, [this] {
-        if (const Pipeline* it = monitor_.pipeline(list_->key()))
-            change(enableRequest(*it, it->isDisabled()));
+        if (const PipelineStatus* it = monitor_.pipeline(list_->key()))
+            change({aws::lambda::UpdateEventSourceMapping{.uuid = it->id, .enabled = it->is_disabled()},
+                    it->region});
     });
     edit_ = makeButton(tr("Edit…"), "editPipeline", this, [this] { edit(); });
     createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
@@ -120,10 +123,10 @@ void PipelinesPage::open(const QStringList& path) {
 void PipelinesPage::showList() {
     std::vector<Line> lines;
     const QStringList before = std::exchange(listedArns_, {});
-    for (const Pipeline& it : monitor_.pipelines()) {
+    for (const PipelineStatus& it : monitor_.pipelines()) {
         lines.push_back(pipelineLine(it));
-        listedArns_ << it.arn;
-        if (!before.contains(it.arn) && std::exchange(selectsNew_, false)) wantedArn_ = it.arn;
+        listedArns_ << qt(it.arn);
+        if (!before.contains(qt(it.arn)) && std::exchange(selectsNew_, false)) wantedArn_ = qt(it.arn);
     }
     list_->set(std::move(lines));
     if (listedArns_.contains(wantedArn_)) list_->select(std::exchange(wantedArn_, {}));
@@ -148,13 +151,13 @@ void PipelinesPage::showList() {
 }
 
 void PipelinesPage::showSelected() {
-    const Pipeline* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key());
     const QString none = it ? QString() : tr("Select a pipeline first.");
     enableUnless(delete_, none);
     enableUnless(edit_, none);
     enableUnless(toggle_,
-                 it && !it->isMapping() ? tr("As on AWS, a Firehose stream cannot be disabled.") : none);
-    toggle_->setText(it && it->isDisabled() ? tr("Enable") : tr("Disable"));
+                 it && !it->is_mapping() ? tr("As on AWS, a Firehose stream cannot be disabled.") : none);
+    toggle_->setText(it && it->is_disabled() ? tr("Enable") : tr("Disable"));
     detail_->setVisible(it != nullptr);
     if (it) detail_->setPipeline(*it);
 }
@@ -180,33 +183,38 @@ void PipelinesPage::watchCreation(QDialog* dialog) {
 }
 
 void PipelinesPage::edit() {
-    const Pipeline* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key());
     if (!it) return;
-    const auto described = [this, pipeline = *it,
-                            sequence = ++editSequence_](const QJsonObject& description) {
+    const auto described = [this, name = pipelineName(*it),
+                            sequence = ++editSequence_](const auto& description) {
         if (sequence != editSequence_ || !isVisible()) return;
         banner_->hide();
-        connect(openEditDialog(cluster_, pipeline, description, window()), &QDialog::accepted, &monitor_,
+        connect(openEditDialog(cluster_, name, description, window()), &QDialog::accepted, &monitor_,
                 &PipelineMonitor::refresh);
     };
-    const AwsRequest request = describeRequest(*it);
-    cluster_.account().call(request.operation, request.input, this, described,
-                            [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
+    const auto failed = [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); };
+    AccountLink& account = cluster_.account();
+    if (it->is_mapping())
+        account.call(aws::lambda::GetEventSourceMapping{it->id}, this, described, failed, it->region);
+    else
+        account.call(aws::firehose::DescribeDeliveryStream{it->id}, this, described, failed, it->region);
 }
 
 void PipelinesPage::confirmDelete() {
-    const Pipeline* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key());
     if (!it) return;
     const Deletion deletion{
-        it->name(),
-        (it->isMapping() ? tr("Delete the mapping to %1?") : tr("Delete the stream %1?")).arg(it->name()),
-        it->isMapping() ? tr("The function is no longer invoked. The function and the topic are kept.")
-                        : tr("Buffered records are not delivered. The objects in S3 and the topic are kept."),
+        pipelineName(*it),
+        (it->is_mapping() ? tr("Delete the mapping to %1?") : tr("Delete the stream %1?"))
+            .arg(pipelineName(*it)),
+        it->is_mapping()
+            ? tr("The function is no longer invoked. The function and the topic are kept.")
+            : tr("Buffered records are not delivered. The objects in S3 and the topic are kept."),
         tr("Delete")};
     confirmDeletion(cluster_, this, deletion, [this, request = deleteRequest(*it)] { change(request); });
 }
 
-void PipelinesPage::change(const AwsRequest& request) {
+void PipelinesPage::change(const aws::AnyRequest& request) {
     callInOrder(cluster_.account(), {request}, this, [this](const QString& failure) {
         if (failure.isEmpty())
             banner_->hide();

@@ -11,7 +11,6 @@ namespace ui {
 
 class PaneRegistry;
 class PipelineDetail;
-struct AwsRequest;
 
 /// Adds this page and the S3 page.
 void addPipelinePanes(PaneRegistry& registry);
@@ -32,7 +31,7 @@ private:
     /// Loads the selected pipeline's settings, and opens the form.
     void edit();
     void confirmDelete();
-    void change(const AwsRequest& request);
+    void change(const aws::AnyRequest& request);
 
     ClusterContext& cluster_;
     PipelineMonitor& monitor_;

@@ -121,33 +121,38 @@ void S3Page::reload() {
 
 void S3Page::list() {
     const int sequence = ++listSequence_;
-    QJsonObject in;
-    if (!bucket_.isEmpty()) in["bucket"_L1] = bucket_;
-    if (!folder_.isEmpty()) in["prefix"_L1] = folder_;
-    if (!nextToken_.isEmpty()) in["nextToken"_L1] = nextToken_;
-    cluster_.account().call(
-        bucket_.isEmpty() ? u"riparium:ListBuckets"_s : u"riparium:ListObjects"_s, in, this,
-        [this, sequence](const QJsonObject& response) {
-            if (sequence == listSequence_) onListed(response);
-        },
-        [this, sequence](const QString& why) {
-            if (sequence == listSequence_) showFailure(why);
-        });
+    const auto listed = [this, sequence](const auto& response) {
+        if (sequence != listSequence_) return;
+        addLines(response);
+        showLines();
+    };
+    const auto failed = [this, sequence](const QString& why) {
+        if (sequence == listSequence_) showFailure(why);
+    };
+    if (bucket_.isEmpty()) return cluster_.account().call(aws::riparium::ListBuckets{}, this, listed, failed);
+    aws::riparium::ListObjects request{.bucket = bucket_.toStdString()};
+    if (!folder_.isEmpty()) request.prefix = folder_.toStdString();
+    if (!nextToken_.isEmpty()) request.next_token = nextToken_.toStdString();
+    cluster_.account().call(request, this, listed, failed);
 }
 
-void S3Page::onListed(const QJsonObject& response) {
-    for (const QJsonValue it : response["buckets"_L1].toArray())
-        lines_.push_back(s3FolderLine(it["name"_L1].toString(), it["name"_L1].toString()));
-    for (const QJsonValue it : response["prefixes"_L1].toArray())
-        lines_.push_back(s3FolderLine(it.toString(), it.toString().mid(folder_.size())));
-    for (const QJsonValue it : response["objects"_L1].toArray()) {
-        const QString key = it["key"_L1].toString(), name = key.mid(folder_.size());
-        const qint64 size = it["size"_L1].toInteger();
+void S3Page::addLines(const aws::riparium::BucketList& response) {
+    for (const auto& it : *response.buckets) lines_.push_back(s3FolderLine(qt(*it.name), qt(*it.name)));
+}
+
+void S3Page::addLines(const aws::riparium::ObjectList& response) {
+    for (const auto& it : *response.prefixes)
+        lines_.push_back(s3FolderLine(qt(it), qt(it).mid(folder_.size())));
+    for (const auto& it : *response.objects) {
+        const QString key = qt(*it.key), name = key.mid(folder_.size());
+        const qint64 size = *it.size;
         if (name.isEmpty()) continue; // The marker of the folder itself.
-        lines_.push_back(
-            {key, {{name, u'1' + name, key}, {format::bytes(size), size}, timeCell(it["time"_L1])}});
+        lines_.push_back({key, {{name, u'1' + name, key}, {format::bytes(size), size}, timeCell(*it.time)}});
     }
-    nextToken_ = response["nextToken"_L1].toString();
+    nextToken_ = qt(*response.next_token);
+}
+
+void S3Page::showLines() {
     more_->setVisible(!nextToken_.isEmpty());
     if (!lines_.empty())
         list_->empty().set(u"search"_s, tr("No matching names"), {}, {});
@@ -188,21 +193,20 @@ void S3Page::showObject(const QString& key) {
     previewText_->clear();
     previewText_->setPlaceholderText(tr("Loading…"));
     const auto show = [this, bucket = bucket_, key](const QString& placeholder,
-                                                    const QJsonObject& response = {}) {
+                                                    const aws::riparium::ObjectPreview& response = {}) {
         if (bucket != bucket_ || key != objectKey_) return;
-        const QString text = response["text"_L1].toString();
+        const QString text = qt(*response.text);
         const bool isBinary = text.contains(QChar(u'\0'));
         previewText_->setPlaceholderText(isBinary
                                              ? tr("This object is not text. Save it to open it in another "
                                                   "program.")
                                              : placeholder);
         previewText_->setPlainText(isBinary ? QString() : text);
-        previewNote_->setText(response["truncated"_L1].toBool() ? tr("Only the beginning is shown")
-                                                                : QString());
+        previewNote_->setText(*response.truncated ? tr("Only the beginning is shown") : QString());
     };
     cluster_.account().call(
-        u"riparium:GetObjectPreview"_s, {{u"bucket"_s, bucket_}, {u"key"_s, key}}, this,
-        [show](const QJsonObject& response) { show(tr("The object is empty."), response); }, show);
+        aws::riparium::GetObjectPreview{bucket_.toStdString(), key.toStdString()}, this,
+        [show](const auto& response) { show(tr("The object is empty."), response); }, show);
 }
 
 void S3Page::activate() {
@@ -230,10 +234,8 @@ void S3Page::saveObject() {
     const auto save = [this, bucket = bucket_, key = objectKey_](const QString& path, const QString&) {
         banner_->progress(tr("Saving %1…").arg(path));
         cluster_.account().call(
-            u"riparium:SaveObject"_s, {{u"bucket"_s, bucket}, {u"key"_s, key}, {u"path"_s, path}}, this,
-            [this, path](const QJsonObject&) {
-                banner_->showMessage(Banner::Kind::info, tr("Saved %1").arg(path));
-            },
+            aws::riparium::SaveObject{bucket.toStdString(), key.toStdString(), path.toStdString()}, this,
+            [this, path](const auto&) { banner_->showMessage(Banner::Kind::info, tr("Saved %1").arg(path)); },
             [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
     };
     promptSavePath(this, tr("Save the object"), objectKey_.section(u'/', -1), {tr("All files (*)")}, save);

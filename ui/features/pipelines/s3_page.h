@@ -2,6 +2,7 @@
 // a bucket and a key. A key that ends with a slash is a folder. UI thread.
 #pragma once
 
+#include "aws/types/riparium.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/table_card.h"
@@ -25,7 +26,9 @@ private:
     void reload();
     /// Appends the buckets, or one page of the folder's entries.
     void list();
-    void onListed(const QJsonObject& response);
+    void addLines(const aws::riparium::BucketList& response);
+    void addLines(const aws::riparium::ObjectList& response);
+    void showLines();
     void showFailure(const QString& message);
     void onSelectionChanged();
     /// Previews the object, or hides the preview if `key` is empty.

@@ -121,9 +121,9 @@ void LogsPage::listSources() {
     for (const auto& [key, row] : cluster_.bridge().controllers())
         nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
     for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
-        if (it.state == ComponentStatus::State::installed && it.name != connectComponent &&
-            it.name != sqlComponent)
-            nodes.emplaceBack(it.name, QString(component_source_prefix + it.name));
+        if (const QString name = qt(*it.name);
+            isInstalled(it) && name != connectComponent && name != sqlComponent)
+            nodes.emplaceBack(name, QString(component_source_prefix + name));
     node_->setItems(nodes);
 }
 
