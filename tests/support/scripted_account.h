@@ -5,6 +5,7 @@
 #include "ui/core/bridge/account_link.h"
 
 #include <QHash>
+#include <QJsonObject>
 #include <memory>
 
 namespace support {

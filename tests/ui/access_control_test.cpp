@@ -2,6 +2,7 @@
 
 #include "app/account.h"
 #include "app/sessions.h"
+#include "aws/types/riparium.h"
 #include "support/test_program.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
@@ -96,4 +97,3 @@ private slots:
 
 RIPARIUM_TEST(AccessControlTest)
 #include "access_control_test.moc"
-#include "aws/types/riparium.h"

@@ -127,8 +127,5 @@ std::string random_id(std::size_t length);
 std::string encode_blob(std::string_view bytes);
 /// Decodes a base64 parameter. Throws if it is invalid.
 std::string decode_blob(const Call& call, std::string_view parameter, std::string_view base64);
-inline std::string decode_blob(const Call& call, std::string_view parameter) {
-    return decode_blob(call, parameter, call.text(parameter));
-}
 
 } // namespace gateway

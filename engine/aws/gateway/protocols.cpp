@@ -77,10 +77,10 @@ JsonObject read_parameters(const HttpRequest& request, Call& call) {
         call.operation = &call.service->operation(base::as_utf8(target.substr(target.rfind('.') + 1)));
         given = json_body(request, call);
     }
-    if (!includes(call.operation->protocols, used))
+    if (!call.service->accepts(used))
         throw_api_error("UnknownOperationException",
                         fmt::format("{} uses AWS's {} protocol, but the request uses {}.",
-                                    call.operation->name, protocol_names(call.operation->protocols),
+                                    call.operation->name, protocol_names(call.service->protocols),
                                     protocol_names(used)));
     return given;
 }

@@ -39,7 +39,6 @@ std::string row_error(const Operation& operation, const ServiceModel& service) {
     const auto model = service.operations.find(operation.name);
     if (model == service.operations.end())
         return "has no model: add it to models/served.py and run generate.py";
-    if (!operation.run) return "has no handler";
     if (operation.effect == Effect{}) return "does not declare whether it writes";
     if (model->second.route.starts_with("GET ") && !operation.is_read_only()) return "writes on a GET route";
     if (!model->second.route.empty() && !model->second.route.starts_with("GET ") && operation.is_read_only())
@@ -60,10 +59,9 @@ struct ServiceRegistry {
             const ServiceModel& model = models[std::string(service.name)];
             const std::vector<std::string> errors = declaration_errors(service, model);
             RIPARIUM_ASSERT(errors.empty(), errors[0].c_str());
-            for (Operation& operation : service.operations) {
+            for (Operation& operation : service.operations)
                 operation.model = &model.operations.find(operation.name)->second;
-                operation.protocols = model.protocols;
-            }
+            service.protocols = model.protocols;
         }
     }
 
@@ -94,11 +92,6 @@ std::vector<std::string> declaration_errors(const Service& service, const Servic
             rows != 1)
             errors.push_back(fmt::format("{} {} has {} rows in the table.", service.name, entry.first, rows));
     return errors;
-}
-
-bool Service::accepts(Protocols protocol) const {
-    return std::ranges::any_of(operations,
-                               [=](const Operation& it) { return includes(it.protocols, protocol); });
 }
 
 JsonObject validate_as(std::string_view service, std::string_view operation, const JsonObject& given,

@@ -1,4 +1,4 @@
-// An AWS service as a table of operations. A row declares how the operation is called and authorized, and the
+// An AWS service as a table of operations. A row declares how the operation is authorized, and the
 // service's model (service_model.h) describes its input. Private to engine/aws/gateway.
 #pragma once
 
@@ -14,11 +14,6 @@ enum class Effect { reads = 1, writes };
 struct Operation {
     using Handler = std::function<JsonObject(Call&)>;
 
-    /// No argument has a default, so a row that omits a declaration does not compile.
-    Operation(std::string_view operation_name, Protocols accepted, Effect on_state, Permission needed,
-              Handler handler)
-        : name(operation_name), protocols(accepted), effect(on_state), permission(std::move(needed)),
-          run(std::move(handler)) {}
     /// The handler's request type, from aws/types, names the operation. The handler returns the request's
     /// Response or nothing. It returns JSON for a page, a deferred response, or a struct of the store.
     template <class Request, class Output>
@@ -40,7 +35,6 @@ struct Operation {
     bool is_read_only() const { return effect == Effect::reads; }
 
     std::string_view name;
-    Protocols protocols{};
     Effect effect;
     Permission permission;
     Handler run;
@@ -51,11 +45,11 @@ struct Service {
     std::string_view name;    ///< The service name in a SigV4 credential scope.
     std::string_view invalid; ///< The error type for an invalid parameter.
     std::vector<Operation> operations;
+    Protocols protocols{}; ///< From its model.
 
     /// Throws if the operation is unknown.
     const Operation& operation(std::string_view operation_name) const;
-    /// Whether any of its operations accepts the protocol.
-    bool accepts(Protocols protocol) const;
+    bool accepts(Protocols protocol) const { return includes(protocols, protocol); }
 };
 
 /// Returns null if the service is not native. The first call loads the models, and aborts on a declaration

@@ -2,18 +2,17 @@
 #include "aws/gateway/service.h"
 #include "support/test_program.h"
 
-#include <set>
-
 namespace {
 
 using gateway::Effect;
 using gateway::Operation;
 using gateway::Permission;
-using gateway::Protocols;
 
-base::JsonObject empty_handler(gateway::Call&) {
-    return {};
-}
+struct GetThing {
+    static constexpr aws::OperationName operation{"things", "GetThing"};
+    void fields(base::JsonFields&) {}
+};
+void empty_handler(gateway::Call&, const GetThing&) {}
 
 /// Compares rows with a model that has only the operation GetThing.
 QString table_errors(std::vector<Operation> rows) {
@@ -26,12 +25,9 @@ QString table_errors(std::vector<Operation> rows) {
     return errors.join(' ');
 }
 
-// A row cannot leave out its protocol, effect or permission.
-static_assert(
-    std::is_constructible_v<Operation, const char*, Protocols, Effect, Permission, Operation::Handler>);
-static_assert(!std::is_constructible_v<Operation, const char*, Effect, Permission, Operation::Handler>);
-static_assert(!std::is_constructible_v<Operation, const char*, Protocols, Permission, Operation::Handler>);
-static_assert(!std::is_constructible_v<Operation, const char*, Protocols, Effect, Operation::Handler>);
+// A row cannot leave out its effect or permission.
+static_assert(!std::is_constructible_v<Operation, Permission, decltype(&empty_handler)>);
+static_assert(!std::is_constructible_v<Operation, Effect, decltype(&empty_handler)>);
 
 } // namespace
 
@@ -53,8 +49,8 @@ private slots:
                 QFAIL(error.c_str());
     }
     void incomplete_and_contradictory_rows_are_reported() {
-        const Operation good{"GetThing", Protocols::rest_json, Effect::reads,
-                             gateway::needs("things:GetThing", gateway::cluster_resource), empty_handler};
+        const Operation good{Effect::reads, gateway::needs("things:GetThing", gateway::cluster_resource),
+                             empty_handler};
         const auto with = [&](auto member, auto value) {
             Operation row = good;
             row.*member = value;
@@ -64,10 +60,8 @@ private slots:
         QCOMPARE(table_errors({}), "things GetThing has 0 rows in the table.");
         QCOMPARE(table_errors({good, good}), "things GetThing has 2 rows in the table.");
         QVERIFY(with(&Operation::name, "GetOther").contains("GetOther has no model"));
-        QVERIFY(with(&Operation::protocols, Protocols::aws_json).contains("the protocol rest-json"));
         QVERIFY(with(&Operation::effect, Effect{}).contains("whether it writes"));
         QVERIFY(with(&Operation::effect, Effect::writes).contains("writes on a GET route"));
-        QVERIFY(with(&Operation::run, nullptr).contains("no handler"));
         QVERIFY(with(&Operation::permission, Permission()).contains("no permission"));
         QVERIFY(with(&Operation::permission, gateway::needs("", gateway::any_resource))
                     .contains("no IAM action"));
@@ -77,12 +71,12 @@ private slots:
                     .contains("\"topicName\", which its input lacks"));
     }
     /// Catches a row that was copied without changing its action.
-    void no_two_operations_share_an_action() {
-        std::set<std::string_view> actions;
+    void an_action_has_the_name_of_its_operation() {
         for (const gateway::Service& service : gateway::declared_services())
             for (const Operation& operation : service.operations)
                 if (operation.permission.kind == Permission::Kind::api_action)
-                    QVERIFY2(actions.insert(operation.permission.action).second, operation.name.data());
+                    QVERIFY2(operation.permission.action.ends_with(':' + std::string(operation.name)),
+                             operation.name.data());
     }
     void only_sts_needs_no_permission() {
         for (const gateway::Service& service : gateway::declared_services())

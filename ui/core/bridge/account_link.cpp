@@ -2,7 +2,6 @@
 
 #include "aws/types/riparium.h"
 
-#include <QJsonDocument>
 #include <QPointer>
 
 namespace ui {
@@ -28,24 +27,6 @@ QString AccountLink::open() {
     call_ = std::move(*made);
     emit opened();
     return {};
-}
-
-void AccountLink::call(const QString& operation, const QJsonObject& in, QObject* context, Done done,
-                       Failed failed) {
-    const auto deliver = [this, alive = QPointer(context), done, failed](bool ok,
-                                                                         const QJsonObject& response) {
-        const auto here = [=] {
-            if (alive && ok && done) done(response);
-            if (alive && !ok && failed) failed(response["message"_L1].toString());
-        };
-        QMetaObject::invokeMethod(this, here, Qt::QueuedConnection);
-    };
-    if (const QString why = open(); !why.isEmpty()) return deliver(false, {{u"message"_s, why}});
-    call_(operation.section(u':', 0, 0).toStdString(), operation.section(u':', 1).toStdString(),
-          QJsonDocument(in).toJson(QJsonDocument::Compact).toStdString(),
-          [deliver](bool ok, const std::string& json) {
-              deliver(ok, QJsonDocument::fromJson(QByteArray::fromStdString(json)).object());
-          });
 }
 
 void AccountLink::send(aws::AnyRequest request, QObject* context,

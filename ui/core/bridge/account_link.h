@@ -5,7 +5,6 @@
 
 #include "aws/types/request.h"
 
-#include <QJsonObject>
 #include <QObject>
 #include <functional>
 #include <utility>
@@ -42,11 +41,7 @@ public:
 
     bool isOpen() const { return bool(call_); }
 
-    using Done = std::function<void(const QJsonObject& response)>;
     using Failed = std::function<void(const QString& message)>;
-    /// Calls `operation` ("kafka:ListClusters"). One callback runs asynchronously if `context` still exists.
-    void call(const QString& operation, const QJsonObject& in, QObject* context, Done done,
-              Failed failed = {});
     /// Sends a request of aws/types. One callback runs asynchronously if `context` still exists. Without a
     /// `region`, an ARN in the request decides.
     template <class Request>

@@ -125,8 +125,8 @@ authority_signing_request(Call& call, const aws::acm_pca::GetCertificateAuthorit
 
 void import_authority_certificate(Call& call, const aws::acm_pca::ImportCertificateAuthorityCertificate& in) {
     PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
-    authority.imported_certificate = decode_blob(call, "Certificate");
-    authority.imported_chain = decode_blob(call, "CertificateChain");
+    authority.imported_certificate = decode_blob(call, "Certificate", in.certificate);
+    authority.imported_chain = decode_blob(call, "CertificateChain", *in.certificate_chain);
     if (const auto valid = crypto::check_identity(
             {authority.imported_certificate, authority_file(call, "ca.key")}, call.now);
         !valid)
@@ -158,7 +158,7 @@ aws::acm_pca::IssueCertificate::Response issue_certificate(Call& call,
     PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     if (authority.disabled)
         throw_api_error("InvalidStateException", "The certificate authority is disabled.");
-    const std::string request = decode_blob(call, "Csr");
+    const std::string request = decode_blob(call, "Csr", in.csr);
     const auto certificate = in.template_arn->find("CACertificate") != std::string::npos
                                  ? certify_authority(call, request)
                                  : crypto::issue_from_csr(account_authority(call), request,

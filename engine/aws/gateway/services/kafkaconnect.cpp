@@ -177,11 +177,11 @@ list_connect_tags(Call& call, const aws::kafkaconnect::ListTagsForResource& in) 
 }
 
 void add_connect_tags(Call& call, const aws::kafkaconnect::TagResource& in) {
-    add_resource_tags(call, connect_tags(call, in.resource_arn), "tags");
+    add_resource_tags(call, connect_tags(call, in.resource_arn), in.tags);
 }
 
 void remove_connect_tags(Call& call, const aws::kafkaconnect::UntagResource& in) {
-    remove_resource_tags(call, connect_tags(call, in.resource_arn), "tagKeys");
+    remove_resource_tags(connect_tags(call, in.resource_arn), in.tag_keys);
 }
 
 } // namespace
@@ -206,7 +206,9 @@ NamedResource new_resource(const Call& call, std::string_view type, NamedResourc
             {}, fmt::format("The quota is {} resources of the type {}. Delete one first.", quota, type));
     resource.arn = call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid()));
     resource.creation_time = iam::iso_time(call.now);
-    add_resource_tags(call, resource.tags, "tags");
+    ResourceTags tags;
+    call.read("tags", tags);
+    add_resource_tags(call, resource.tags, tags);
     if (!resource.tags.empty()) require_api_action(call, "kafkaconnect:TagResource", resource.arn);
     return resource;
 }

@@ -18,14 +18,4 @@ void remove_resource_tags(ResourceTags& tags, const std::vector<std::string>& ke
     for (const std::string& key : keys) tags.erase(key);
 }
 
-void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
-    ResourceTags added;
-    call.read(member, added);
-    add_resource_tags(call, tags, added);
-}
-
-void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member) {
-    remove_resource_tags(tags, texts_at(call.in, member));
-}
-
 } // namespace gateway

@@ -10,9 +10,6 @@ namespace gateway {
 /// Throws the service's error for an invalid parameter if the tags then exceed AWS's limits.
 void add_resource_tags(const Call& call, ResourceTags& tags, const ResourceTags& added);
 void remove_resource_tags(ResourceTags& tags, const std::vector<std::string>& keys);
-/// The same for a map of tags, or a list of keys, in the input's `member`.
-void add_resource_tags(const Call& call, ResourceTags& tags, std::string_view member);
-void remove_resource_tags(const Call& call, ResourceTags& tags, std::string_view member);
 
 /// `Tag` is a service's structure of a key and a value.
 template <class Tag>
