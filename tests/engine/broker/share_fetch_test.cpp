@@ -274,6 +274,44 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(b.fetch(), ErrorCode::none, share_timeout_ms);
     }
 
+    void stored_state_beyond_the_log_end_is_discarded_data() {
+        QTest::addColumn<int>("start");
+        QTest::newRow("the start offset") << 8;
+        QTest::newRow("only an acknowledgement") << 2;
+    }
+    void stored_state_beyond_the_log_end_is_discarded() {
+        QFETCH(int, start);
+        ShareFetchFixture rig(1);
+        rig.prepare();
+        rig.write(4);
+        Worker worker(rig, "a");
+        QVERIFY(worker.join());
+        wire::WriteShareGroupStateRequest write;
+        wire::ReadShareGroupStateRequest read;
+        write.group_id = read.group_id = "workers";
+        write.topics.emplace_back().topic_id = read.topics.emplace_back().topic_id = rig.topic;
+        auto& change = write.topics[0].partitions.emplace_back();
+        change.state_epoch = -1;
+        change.start_offset = start;
+        auto& acknowledged = change.state_batches.emplace_back();
+        acknowledged.first_offset = acknowledged.last_offset = 10;
+        acknowledged.delivery_state = 2;
+        acknowledged.delivery_count = 1;
+        wire::WriteShareGroupStateResponse written;
+        QVERIFY(rig.call(1, write, written, 1).has_value());
+        QCOMPARE(rig.stored_start(), start);
+
+        QCOMPARE(worker.fetch(), ErrorCode::none);
+        read.topics[0].partitions.emplace_back();
+        const auto is_discarded = [&] {
+            wire::ReadShareGroupStateResponse response;
+            if (!rig.call(1, read, response, 0)) return false;
+            const auto& state = response.results.at(0).partitions.at(0);
+            return state.start_offset == std::min(start, 4) && state.state_batches.empty();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(is_discarded(), share_timeout_ms);
+    }
+
     void offset_reset_latest_starts_at_the_next_record() {
         ShareFetchFixture rig(1);
         rig.prepare();

@@ -120,6 +120,8 @@ void SharePartitions::read(const EntryPtr& entry) {
             if (!here) return;
             if (state && state->start_offset < 0)
                 find_start(here, *state);
+            else if (state && reset_if_truncated(here, *state))
+                return;
             else if (state)
                 load_state(*here, *state, Offset(state->start_offset));
             else
@@ -127,6 +129,25 @@ void SharePartitions::read(const EntryPtr& entry) {
             advance(here);
             on_change_(here->key);
         });
+}
+
+bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& state) {
+    const auto led = broker_.replicas().leader_of(entry->key.topic, entry->key.partition);
+    if (!led) return false;
+    const std::int64_t log_end = (*led)->log_end().value;
+    const std::int64_t last =
+        state.state_batches.empty() ? state.start_offset - 1 : state.state_batches.back().last_offset;
+    if (last < log_end) return false;
+    const auto read_again = [this, weak_entry = std::weak_ptr(entry)](const base::Result<>& reset) {
+        const EntryPtr here = weak_entry.lock();
+        if (!here) return;
+        if (reset) return read(here);
+        fail(*here, member_error(reset.error()));
+        on_change_(here->key);
+    };
+    broker_.coordinators().persister().initialize(entry->key, state.state_epoch,
+                                                  std::min(state.start_offset, log_end), read_again);
+    return true;
 }
 
 void SharePartitions::load_state(Entry& entry, const State& state, Offset start) {

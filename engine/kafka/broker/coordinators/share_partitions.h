@@ -80,6 +80,10 @@ private:
     void read(const EntryPtr& entry);
     /// Chooses the start offset for a group that has not read the partition yet, and calls load_state().
     void find_start(const EntryPtr& entry, const State& state);
+    /// After an unclean election, the stored state can cover offsets that new records will take. A write
+    /// cannot undo an acknowledgement, so the state is replaced and read again. Some records are then
+    /// delivered twice.
+    bool reset_if_truncated(const EntryPtr& entry, const State& state);
     void load_state(Entry& entry, const State& state, base::Offset start);
     void fail(Entry& entry, base::Error why);
     /// Writes pending state and sets the timer. May drop the entry.
