@@ -54,7 +54,7 @@ QPalette paletteOf(const Colors& c) {
     p.setColor(QPalette::ToolTipBase, c.surface);
     p.setColor(QPalette::ToolTipText, c.text);
     p.setColor(QPalette::Highlight, c.accentTint);
-    p.setColor(QPalette::HighlightedText, c.dark ? c.text : c.text);
+    p.setColor(QPalette::HighlightedText, c.text);
     p.setColor(QPalette::Link, c.accent);
     p.setColor(QPalette::LinkVisited, c.accent);
     p.setColor(QPalette::BrightText, c.onPrimary);
