@@ -101,9 +101,9 @@ function(riparium_cold target)
 endfunction()
 
 # riparium_library(NAME [ASIO] LINKS lib ...): static library riparium_NAME of every .cpp in the current folder,
-# included as "NAME/header.h". ASIO: its sources read Asio.
+# included as "NAME/header.h". ASIO: its sources read Asio. GENERATED: more sources, in the build folder.
 function(riparium_library name)
-    cmake_parse_arguments(ARG "ASIO" "" "LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "ASIO" "" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/api/CMakeLists.txt") # A feature's interface is a library of its own.
         add_subdirectory(api)
@@ -117,7 +117,7 @@ function(riparium_library name)
         target_link_libraries(riparium_${name} INTERFACE ${ARG_LINKS} ${ARG_PRIVATE_LINKS})
         return()
     endif()
-    add_library(riparium_${name} STATIC ${sources})
+    add_library(riparium_${name} STATIC ${sources} ${ARG_GENERATED})
     if(ARG_ASIO)
         riparium_batches(riparium_${name} 24 asio)
     else()

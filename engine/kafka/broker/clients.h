@@ -6,7 +6,7 @@
 #include "api/rows/rows.h"
 #include "base/caller.h"
 #include "kafka/broker/quotas/rate_meter.h"
-#include "kafka/wire/headers.h"
+#include "kafka/wire/messages/headers.h"
 #include "metrics/sample.h"
 
 #include <functional>

@@ -44,18 +44,6 @@ base::Result<> decode_body(base::Buffer body, std::int16_t version, Message& mes
 
 } // namespace
 
-void RequestHeader::fields(Visitor& v) {
-    v.field("request_api_key", request_api_key, {.about = "The API key of this request."});
-    v.field("request_api_version", request_api_version, {.about = "The API version of this request."});
-    v.field("correlation_id", correlation_id,
-            {.about = "Returned in the response, to match it to this request."});
-    v.field("client_id", client_id, {.never_compact = true, .about = "The client's client.id setting."});
-}
-
-void ResponseHeader::fields(Visitor& v) {
-    v.field("correlation_id", correlation_id, {.about = "The correlation id of the request."});
-}
-
 base::Result<> decode(base::Buffer body, std::int16_t version, Message& message) {
     return decode_body(std::move(body), version, message, TrailingBytes::reject);
 }

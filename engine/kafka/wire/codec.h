@@ -3,7 +3,7 @@
 // thread. Source: the Kafka protocol guide.
 
 #include "base/result.h"
-#include "kafka/wire/headers.h"
+#include "kafka/wire/messages/headers.h"
 
 namespace wire {
 

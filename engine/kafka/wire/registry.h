@@ -20,6 +20,12 @@ struct MessageType {
     std::unique_ptr<Message> (*make)();
 };
 
+template <class T>
+constexpr MessageType message_type(MessageKind kind, std::string_view name) {
+    return {kind, name, &T::api, [] { return std::unique_ptr<Message>(std::make_unique<T>()); }};
+}
+
+/// Sorted by kind and key. generate.py writes the list.
 std::span<const MessageType> message_types();
 
 /// Returns a default-constructed message for this API key, or null if there is none.
