@@ -193,6 +193,7 @@ void Coordinator::read(const Now& now, Token token, const ShareKey& key, std::in
                     decision = change(at, share_key, entry, std::move(led));
                 }
                 decision.result.state_epoch = entry.state->state_epoch;
+                decision.result.writer_epoch = entry.state->writer_epoch;
                 decision.result.start_offset = entry.state->start_offset;
                 decision.result.state_batches = entry.state->state_batches;
                 return decision;
@@ -217,6 +218,7 @@ void Coordinator::write(const Now& now, Token token, const ShareKey& key, const 
                     return {result_of(share_key, code), {}};
                 StateChange done;
                 done.leader_epoch = entry.state->leader_epoch;
+                done.writer_epoch = request.leader_epoch;
                 done.start_offset = request.start_offset;
                 done.delivery_complete_count = request.delivery_complete_count;
                 done.state_batches = request.state_batches;

@@ -104,6 +104,7 @@ StateBatches combine(const StateBatches& before, const StateBatches& after, std:
 void apply(PartitionState& state, const StateChange& change) {
     if (change.start_offset != -1) state.start_offset = change.start_offset;
     if (change.leader_epoch != -1) state.leader_epoch = change.leader_epoch;
+    if (change.writer_epoch != -1) state.writer_epoch = change.writer_epoch;
     state.delivery_complete_count = change.delivery_complete_count;
     state.state_batches = combine(state.state_batches, change.state_batches, state.start_offset);
 }

@@ -69,6 +69,22 @@ struct ShareFetchFixture : NodeFixture {
         if (!call(1, request, response, 1)) return -2;
         return response.results.at(0).partitions.at(0).start_offset;
     }
+    /// Writes delivery state as the leader of epoch 0.
+    void store_state(std::int64_t start, std::int64_t acknowledged_offset) {
+        wire::WriteShareGroupStateRequest request;
+        request.group_id = "workers";
+        request.topics.emplace_back().topic_id = topic;
+        auto& change = request.topics[0].partitions.emplace_back();
+        change.state_epoch = -1;
+        change.start_offset = start;
+        auto& acknowledged = change.state_batches.emplace_back();
+        acknowledged.first_offset = acknowledged.last_offset = acknowledged_offset;
+        acknowledged.delivery_state = 2;
+        acknowledged.delivery_count = 1;
+        wire::WriteShareGroupStateResponse written;
+        QVERIFY(call(1, request, written, 1).has_value());
+        QCOMPARE(stored_start(), start);
+    }
     void write(int count) {
         for (int i = 0; i < count; ++i) {
             client::ProducerRecord record;
@@ -286,21 +302,11 @@ private slots:
         rig.write(4);
         Worker worker(rig, "a");
         QVERIFY(worker.join());
-        wire::WriteShareGroupStateRequest write;
-        wire::ReadShareGroupStateRequest read;
-        write.group_id = read.group_id = "workers";
-        write.topics.emplace_back().topic_id = read.topics.emplace_back().topic_id = rig.topic;
-        auto& change = write.topics[0].partitions.emplace_back();
-        change.state_epoch = -1;
-        change.start_offset = start;
-        auto& acknowledged = change.state_batches.emplace_back();
-        acknowledged.first_offset = acknowledged.last_offset = 10;
-        acknowledged.delivery_state = 2;
-        acknowledged.delivery_count = 1;
-        wire::WriteShareGroupStateResponse written;
-        QVERIFY(rig.call(1, write, written, 1).has_value());
-        QCOMPARE(rig.stored_start(), start);
+        rig.store_state(start, 10);
 
+        wire::ReadShareGroupStateRequest read;
+        read.group_id = "workers";
+        read.topics.emplace_back().topic_id = rig.topic;
         QCOMPARE(worker.fetch(), ErrorCode::none);
         read.topics[0].partitions.emplace_back();
         const auto is_discarded = [&] {
@@ -310,6 +316,22 @@ private slots:
             return state.start_offset == std::min(start, 4) && state.state_batches.empty();
         };
         QTRY_VERIFY_WITH_TIMEOUT(is_discarded(), share_timeout_ms);
+    }
+
+    void records_that_replace_truncated_ones_are_delivered() {
+        ShareFetchFixture rig(1);
+        rig.prepare();
+        rig.write(4);
+        Worker worker(rig, "a");
+        QVERIFY(worker.join());
+        rig.store_state(6, 7);
+        rig.stop(1);
+        rig.start(1);
+        QTRY_VERIFY(rig.ready() && rig.leader("orders", 0) == 1);
+        // This replaces the closed connection, on which a produce would not be retried.
+        QTRY_VERIFY(rig.run(rig.client().list_offsets("orders", {0}, -1)).has_value());
+        rig.write(5);
+        QCOMPARE(worker.acquire(), (Acquired{{4, 8}}));
     }
 
     void offset_reset_latest_starts_at_the_next_record() {

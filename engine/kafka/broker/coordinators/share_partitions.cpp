@@ -4,6 +4,7 @@
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/broker/coordinators/share_persister.h"
+#include "kafka/broker/replication/leader_epochs.h"
 #include "kafka/broker/replication/replica_manager.h"
 #include "kafka/broker/tiered/reads/remote_operation.h"
 #include "kafka/broker/tiered/reads/remote_reads.h"
@@ -134,10 +135,13 @@ void SharePartitions::read(const EntryPtr& entry) {
 bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& state) {
     const auto led = broker_.replicas().leader_of(entry->key.topic, entry->key.partition);
     if (!led) return false;
-    const std::int64_t log_end = (*led)->log_end().value;
+    // The state covers only records that were committed when it was written. Later epochs hold other records.
+    const auto written =
+        state.writer_epoch < 0 ? std::nullopt : end_of_epoch(**led, base::LeaderEpoch(state.writer_epoch));
+    const std::int64_t valid_end = (written ? written->end : (*led)->log_end()).value;
     const std::int64_t last =
         state.state_batches.empty() ? state.start_offset - 1 : state.state_batches.back().last_offset;
-    if (last < log_end) return false;
+    if (last < valid_end) return false;
     const auto read_again = [this, weak_entry = std::weak_ptr(entry)](const base::Result<>& reset) {
         const EntryPtr here = weak_entry.lock();
         if (!here) return;
@@ -146,7 +150,7 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
         on_change_(here->key);
     };
     broker_.coordinators().persister().initialize(entry->key, state.state_epoch,
-                                                  std::min(state.start_offset, log_end), read_again);
+                                                  std::min(state.start_offset, valid_end), read_again);
     return true;
 }
 

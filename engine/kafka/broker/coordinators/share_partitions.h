@@ -80,7 +80,7 @@ private:
     void read(const EntryPtr& entry);
     /// Chooses the start offset for a group that has not read the partition yet, and calls load_state().
     void find_start(const EntryPtr& entry, const State& state);
-    /// After an unclean election, the stored state can cover offsets that new records will take. A write
+    /// After an unclean election, the stored state can cover offsets that new records take. A write
     /// cannot undo an acknowledgement, so the state is replaced and read again. Some records are then
     /// delivered twice.
     bool reset_if_truncated(const EntryPtr& entry, const State& state);
