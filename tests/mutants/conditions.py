@@ -88,10 +88,10 @@ def changes(text, number, without=()):
                 continue
             opened, closed = '', ''
             if joined == '&&' or (alone and not joined):
-                opened += f'(::mutants::on({add(first, last, "true")}) || ('
+                opened += f'::mutants::pick({add(first, last, "true")}, true, bool('
                 closed = '))' + closed
             if joined == '||' or (alone and not joined):
-                opened += f'(!::mutants::on({add(first, last, "false")}) && ('
+                opened += f'::mutants::pick({add(first, last, "false")}, false, bool('
                 closed = '))' + closed
             compared = [(at, name) for at, name in operators if first < at < last and name in COMPARISONS]
             if len(compared) == 1:

@@ -35,8 +35,8 @@ class Conditions(unittest.TestCase):
 
     def test_mutated_text_keeps_its_line_numbers_and_tests_the_mutation_number(self):
         text, found = conditions.changes('if (a &&\n    b < c) f();', 7)
-        self.assertEqual(text, 'if ((::mutants::on(7) || (a)) &&\n'
-                               '    (::mutants::on(8) || (::mutants::less(9, b , c)))) f();')
+        self.assertEqual(text, 'if (::mutants::pick(7, true, bool(a)) &&\n'
+                               '    ::mutants::pick(8, true, bool(::mutants::less(9, b , c)))) f();')
         self.assertEqual([found[number].line for number in (7, 8, 9)], [1, 2, 2])
 
     def test_a_line_that_does_not_compile_when_changed_is_left_alone(self):

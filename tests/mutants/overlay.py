@@ -40,7 +40,7 @@ class Overlay:
             self.follow(command)
         script = self.folder / 'build.ninja'
         script.write_text('\n'.join([RULES.format(folder=self.folder), *self.steps, '']))
-        subprocess.run(['ninja', '-C', self.build, '-f', script], check=True, capture_output=True, text=True)
+        subprocess.run(['ninja', '-C', self.build, '-k', '0', '-f', script], check=True, capture_output=True, text=True)
         return {path: self.moved.get(name, path) for path, name in names.items()}
 
     def follow(self, command):
