@@ -2,10 +2,10 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/msk_connect/connect_reconciler.h"
+#include "aws/gateway/msk_connect/kafkaconnect.h"
 #include "aws/gateway/msk_connect/worker_settings.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
-#include "aws/gateway/services/kafkaconnect.h"
 #include "base/text.h"
 #include "kafka/iam/times.h"
 

@@ -1,6 +1,6 @@
 // MSK Connect's custom plugins, worker configurations and tags. Each plugin and worker configuration has only
 // revision 1.
-#include "aws/gateway/services/kafkaconnect.h"
+#include "aws/gateway/msk_connect/kafkaconnect.h"
 
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/authorization.h"
