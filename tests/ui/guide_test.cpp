@@ -54,16 +54,18 @@ private slots:
         support::WindowFixture f;
         int panes = 0;
         for (const ui::PaneInfo* pane : allPanes(f.window().registry())) {
-            const auto topic = ui::helpTopic(pane->id, f.window());
-            QVERIFY2(topic, qPrintable(pane->id + u" is missing in ui/features/help/help_actions.cpp"_s));
+            QVERIFY2(pane->help, qPrintable(pane->id));
+            QVERIFY2(sectionsAt(at(QString::fromUtf8(pane->help))) == 1, pane->help);
+            for (const auto& [tab, href] : pane->tabHelp)
+                QVERIFY2(sectionsAt(at(QString::fromUtf8(href))) == 1, href);
             ++panes;
         }
         QVERIFY(panes > 20);
     }
 
-    void every_help_topic_exists() {
-        for (const ui::GuideLink& link : ui::allHelpTopics())
-            QVERIFY2(sectionsAt(link) == 1, qPrintable(link.file + u'#' + link.anchor));
+    void the_topics_of_dialogs_exist() {
+        for (const QString& name : {u"external-clusters"_s, u"cluster-documents"_s, u"migration"_s})
+            QVERIFY2(sectionsAt(*ui::helpTopic(name, QWidget())) == 1, qPrintable(name));
     }
 
     void the_index_lists_every_file() {
@@ -144,7 +146,7 @@ private slots:
             for (auto* tabs : f.window().findChildren<QTabWidget*>()) {
                 for (int tab = 0; tabs->isVisible() && tab < tabs->count(); ++tab) {
                     tabs->setCurrentIndex(tab);
-                    anchors << ui::helpTopic(page, f.window())->anchor;
+                    anchors << ui::paneHelp(f.window().registry().pane(page), f.window()).anchor;
                 }
             }
             anchors.removeDuplicates();

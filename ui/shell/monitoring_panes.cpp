@@ -35,6 +35,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{
         .id = u"dashboards"_s,
         .title = WatchPanes::tr("Dashboards"),
+        .help = "monitoring.md#view-metrics",
         .order = 70,
         .icon = u"chart"_s,
         .shortcut = QKeySequence(u"Ctrl+7"_s),
@@ -43,6 +44,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .keywords = u"metrics, charts, throughput, CloudWatch, Prometheus, Grafana, open monitoring"_s});
     registry.add(PaneInfo{.id = u"alarms"_s,
                           .title = WatchPanes::tr("Alarms"),
+                          .help = "monitoring.md#set-an-alarm",
                           .order = 72,
                           .icon = u"warning"_s,
                           .create = makePage<AlarmsPage>,
@@ -51,6 +53,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .keywords = u"alerts, CloudWatch, threshold"_s});
     registry.add(PaneInfo{.id = u"clients"_s,
                           .title = WatchPanes::tr("Clients"),
+                          .help = "monitoring.md#see-who-is-connected",
                           .order = 74,
                           .icon = u"plug"_s,
                           .create = makePage<ClientsPage>,
@@ -59,6 +62,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"wire"_s,
                           .title = WatchPanes::tr("Wire inspector"),
+                          .help = "monitoring.md#capture-requests",
                           .order = 76,
                           .icon = u"search"_s,
                           .shortcut = QKeySequence(u"Ctrl+8"_s),
@@ -68,6 +72,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"xray"_s,
                           .title = WatchPanes::tr("Log segments"),
+                          .help = "monitoring.md#inspect-log-segments",
                           .order = 78,
                           .icon = u"partition"_s,
                           .create = makePage<LogSegmentsPage>,
@@ -76,6 +81,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"logs"_s,
                           .title = WatchPanes::tr("Logs"),
+                          .help = "monitoring.md#read-broker-logs",
                           .order = 80,
                           .icon = u"log"_s,
                           .create = makePage<LogsPage>,

@@ -338,6 +338,7 @@ void addWelcome(PaneRegistry& registry, MainWindow& window) {
     registry.add(PaneInfo{
         .id = u"welcome"_s,
         .title = WindowActions::tr("Welcome"),
+        .help = "getting-started.md",
         .area = PaneArea::page,
         .order = -1,
         .perApplication = true,
@@ -362,6 +363,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
     registry.add(PaneInfo{
         .id = u"fidelity"_s,
         .title = WindowActions::tr("Compatibility with Kafka"),
+        .help = "../../engine/FIDELITY.md",
         .perApplication = true,
         .create = [](ClusterContext*, QWidget* parent) -> Page* { return new FidelityPage(parent); }});
     registry.add(ActionInfo{.id = u"help.tour"_s,

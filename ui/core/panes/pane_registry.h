@@ -32,8 +32,11 @@ struct PageItem {
 using PageItemsCallback = std::function<void(const std::vector<PageItem>&)>;
 
 struct PaneInfo {
-    QString id;    ///< A stable id such as "topics", stored in settings and locations.
-    QString title; ///< The translated title.
+    QString id;                 ///< A stable id such as "topics", stored in settings and locations.
+    QString title;              ///< The translated title.
+    const char* help = nullptr; ///< What F1 shows: a link relative to resources/guide.
+    /// For tabs with a section of their own: the tab's object name or class, and the link.
+    std::vector<std::pair<const char*, const char*>> tabHelp;
     PaneArea area = PaneArea::page;
     int order = 0;               ///< The sort position within its area.
     QString parent;              ///< For a child page: the id of its parent.

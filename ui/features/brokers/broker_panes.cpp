@@ -11,6 +11,7 @@ void addBrokerPanes(PaneRegistry& registry) {
     registry.add(
         PaneInfo{.id = u"brokers"_s,
                  .title = BrokersPage::tr("Brokers"),
+                 .help = "brokers.md",
                  .area = PaneArea::page,
                  .order = 10,
                  .icon = u"cluster"_s,

@@ -40,6 +40,7 @@ Line componentLine(const ComponentStatus& it) {
 void addComponentPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"components"_s,
                           .title = ComponentsPage::tr("Components"),
+                          .help = "components.md#manage-components-in-the-window",
                           .order = 98,
                           .icon = u"download"_s,
                           .create = makePage<ComponentsPage>,

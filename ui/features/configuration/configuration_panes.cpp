@@ -18,6 +18,7 @@ struct ConfigurationPanes {
 void addConfigurationPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"configuration"_s,
                           .title = ConfigurationPanes::tr("Configuration"),
+                          .help = "configuration.md",
                           .area = PaneArea::page,
                           .order = 60,
                           .icon = u"settings"_s,

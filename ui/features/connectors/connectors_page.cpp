@@ -66,6 +66,9 @@ void addConnectorPanes(PaneRegistry& registry) {
         .path = {u"connectors"_s}};
     registry.add(PaneInfo{.id = u"connectors"_s,
                           .title = ConnectorsPage::tr("Connectors"),
+                          .help = "connect.md",
+                          .tabHelp = {{"ui::PluginsTab", "connectors-page.md#install-a-plugin"},
+                                      {"ui::WorkersTab", "connectors-page.md#scale-the-workers"}},
                           .order = 34,
                           .icon = u"plug"_s,
                           .create = makePage<ConnectorsPage>,

@@ -36,6 +36,7 @@ struct DataFlowPage::Update {
 void addDataFlowPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"dataflow"_s,
                           .title = DataFlow::tr("Data flow"),
+                          .help = "data-flow.md#read-the-graph",
                           .order = 33,
                           .icon = u"flow"_s,
                           .create = makePage<DataFlowPage>,

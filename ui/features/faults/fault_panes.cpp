@@ -28,6 +28,7 @@ QString problemCount(const ClusterContext& cluster) {
 void addFaultPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"problems"_s,
                           .title = FaultPanes::tr("Problems"),
+                          .help = "faults.md#see-what-happened",
                           .area = PaneArea::panel,
                           .order = 0,
                           .icon = u"warning"_s,

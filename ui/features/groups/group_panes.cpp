@@ -26,6 +26,7 @@ void addGroupPanes(PaneRegistry& registry) {
     registry.add(
         PaneInfo{.id = u"groups"_s,
                  .title = GroupPanes::tr("Consumer groups"),
+                 .help = "groups.md",
                  .area = PaneArea::page,
                  .order = 30,
                  .icon = u"groups"_s,
@@ -37,6 +38,8 @@ void addGroupPanes(PaneRegistry& registry) {
                  .data = {api::DataKind::groups, api::DataKind::offsets}});
     registry.add(PaneInfo{.id = u"group"_s,
                           .title = GroupPanes::tr("Consumer group"),
+                          .help = "groups.md#check-consumer-lag",
+                          .tabHelp = {{"ui::RebalancesTab", "groups.md#find-out-why-a-group-rebalanced"}},
                           .area = PaneArea::child_page,
                           .parent = u"groups"_s,
                           .icon = u"groups"_s,

@@ -10,12 +10,12 @@
 namespace ui {
 
 /// Returns the part of the guide that explains the pane, or the tab that is visible in `window` if that has a
-/// section of its own. Returns nothing for an unknown pane id.
-std::optional<GuideLink> helpTopic(const QString& pane, const QWidget& window);
-/// Returns every link that `helpTopic` can return, so that a test can check them.
-std::vector<GuideLink> allHelpTopics();
+/// section of its own. Returns the index if `pane` is null.
+GuideLink paneHelp(const PaneInfo* pane, const QWidget& window);
+/// Returns the guide's file `name`.md, for a dialog.
+std::optional<GuideLink> helpTopic(const QString& name, const QWidget& dialog);
 
-/// `focusedPane` returns the id of the page or bottom panel tab that F1 explains.
+/// `focusedPane` returns the id of the page or bottom panel tab that F1 explains. `registry` must not move.
 void addGuideActions(PaneRegistry& registry, const std::function<QString()>& focusedPane);
 
 } // namespace ui

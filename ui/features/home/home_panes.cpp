@@ -22,6 +22,7 @@ struct HomePanes {
 void addHomePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"home"_s,
                           .title = HomePanes::tr("Overview"),
+                          .help = "clusters.md#read-the-overview-page",
                           .area = PaneArea::page,
                           .order = 0,
                           .icon = u"home"_s,

@@ -27,6 +27,7 @@ QString runningCount(const ClusterContext& cluster) {
 void addLoadGeneratorPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"applications"_s,
                           .title = LoadGeneratorPanes::tr("Load generators"),
+                          .help = "faults.md#generate-load",
                           .area = PaneArea::page,
                           .order = 35,
                           .icon = u"play"_s,

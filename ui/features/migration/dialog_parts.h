@@ -34,7 +34,7 @@ QPushButton* makeDialogButton(const QString& text, const char* name, QWidget* di
                               std::function<void()> pressed);
 
 /// Appends a button box with Help and a button that rejects the dialog, whose object name is "dismiss". Help
-/// and F1 open the guide at `helpId`, an id from features/help/help_actions.cpp.
+/// and F1 open the guide at `helpId`, the base name of a file in resources/guide.
 QDialogButtonBox* addDialogButtons(QDialog* dialog, const QString& dismissText, const QString& helpId);
 /// Adds the default button to `box`.
 QPushButton* addPrimaryButton(QDialogButtonBox* box, const QString& text, const char* name,

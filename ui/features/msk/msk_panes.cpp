@@ -25,6 +25,8 @@ struct MskPanes {
 void addMskPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"msk"_s,
                           .title = u"Amazon MSK"_s,
+                          .help = "aws.md#manage-a-cluster-in-the-window",
+                          .tabHelp = {{"export", "export.md#export-to-amazon-msk"}},
                           .order = 92,
                           .icon = u"cloud"_s,
                           .create = makePage<MskPage>,
@@ -33,6 +35,7 @@ void addMskPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"account"_s,
                           .title = MskPanes::tr("AWS account"),
+                          .help = "aws.md#behave-more-like-aws",
                           .order = 93,
                           .icon = u"cloud"_s,
                           .create = makePage<AwsAccountPage>,
@@ -42,6 +45,7 @@ void addMskPanes(PaneRegistry& registry) {
     registry.add(
         PaneInfo{.id = u"identities"_s,
                  .title = MskPanes::tr("IAM"),
+                 .help = "aws.md#authenticate-with-iam",
                  .order = 94,
                  .icon = u"key"_s,
                  .create = makePage<IdentitiesPage>,
@@ -50,6 +54,7 @@ void addMskPanes(PaneRegistry& registry) {
                  .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"replicators"_s,
                           .title = u"MSK Replicator"_s,
+                          .help = "aws.md#replicate-between-clusters",
                           .order = 95,
                           .icon = u"copy"_s,
                           .create = makePage<ReplicatorsPage>,
@@ -60,6 +65,7 @@ void addMskPanes(PaneRegistry& registry) {
                             {u"replicators"_s, {}, u"createReplicator"_s}));
     registry.add(PaneInfo{.id = u"cost"_s,
                           .title = MskPanes::tr("Cost"),
+                          .help = "aws.md#estimate-the-cost-on-aws",
                           .order = 96,
                           .icon = u"cost"_s,
                           .create = makePage<CostPage>,

@@ -30,6 +30,7 @@ void addPartitionPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{
         .id = u"partitions"_s,
         .title = PartitionPanes::tr("Partitions"),
+        .help = "brokers.md#check-replication",
         .area = PaneArea::page,
         .order = 25,
         .icon = u"partition"_s,

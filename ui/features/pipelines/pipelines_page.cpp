@@ -52,6 +52,7 @@ void addPipelinePanes(PaneRegistry& registry) {
     flowContributors()[u"pipelines"_s] = makePipelineFlow;
     registry.add(PaneInfo{.id = u"pipelines"_s,
                           .title = PipelinesPage::tr("Pipelines"),
+                          .help = "lambda.md#use-the-pipelines-page",
                           .order = 36,
                           .icon = u"send"_s,
                           .create = makePage<PipelinesPage>,
@@ -65,6 +66,7 @@ void addPipelinePanes(PaneRegistry& registry) {
                             u"S3, delivery stream"_s, {u"pipelines"_s, {}, u"createStream"_s}));
     registry.add(PaneInfo{.id = u"s3"_s,
                           .title = u"S3"_s,
+                          .help = "firehose.md#browse-the-objects-in-the-window",
                           .order = 97,
                           .icon = u"folder"_s,
                           .create = makePage<S3Page>,

@@ -19,6 +19,7 @@ struct QuotaPanes {
 void addQuotaPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"quotas"_s,
                           .title = QuotaPanes::tr("Quotas"),
+                          .help = "quotas.md",
                           .area = PaneArea::page,
                           .order = 50,
                           .icon = u"gauge"_s,

@@ -23,6 +23,7 @@ struct RecordPanes {
 void addRecordPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"produce"_s,
                           .title = RecordPanes::tr("Produce"),
+                          .help = "records.md#produce-records",
                           .area = PaneArea::panel,
                           .order = 15,
                           .icon = u"send"_s,

@@ -37,6 +37,7 @@ void addSchemaPanes(PaneRegistry& registry) {
     flowContributors()[u"schemas"_s] = makeSchemaFlow;
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),
+                          .help = "schemas.md#browse-and-edit-schemas",
                           .area = PaneArea::page,
                           .order = 23,
                           .icon = u"document"_s,

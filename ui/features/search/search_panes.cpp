@@ -10,6 +10,7 @@ using namespace Qt::StringLiterals;
 void addSearchPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"search"_s,
                           .title = SearchPage::tr("Search records"),
+                          .help = "records.md#search-several-topics",
                           .area = PaneArea::page,
                           .order = 22,
                           .icon = u"search"_s,

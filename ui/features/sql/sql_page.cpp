@@ -59,6 +59,7 @@ void addSqlPanes(PaneRegistry& registry) {
         .page = u"sql"_s};
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,
+                          .help = "sql.md#use-the-sql-page",
                           .order = 34,
                           .icon = u"sql"_s,
                           .create = makePage<SqlPage>,

@@ -162,6 +162,7 @@ void StoragePage::enable(const api::RemoteStoreConfig& store,
 void addStoragePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"storage"_s,
                           .title = StoragePage::tr("Storage"),
+                          .help = "tiered-storage.md#watch-the-tiers-in-the-window",
                           .order = 27,
                           .icon = u"storage"_s,
                           .create = makePage<StoragePage>,

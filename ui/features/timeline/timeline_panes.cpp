@@ -21,6 +21,7 @@ struct TimelinePanes {
 void addTimelinePanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"timeline"_s,
                           .title = TimelinePanes::tr("Timeline"),
+                          .help = "faults.md#see-what-happened",
                           .area = PaneArea::page,
                           .order = 90,
                           .icon = u"clock"_s,
@@ -30,12 +31,14 @@ void addTimelinePanes(PaneRegistry& registry) {
                           .keywords = u"events, history, elections, ISR changes"_s});
     registry.add(PaneInfo{.id = u"timeline_dock"_s,
                           .title = TimelinePanes::tr("Timeline"),
+                          .help = "faults.md#see-what-happened",
                           .area = PaneArea::panel,
                           .order = 10,
                           .icon = u"log"_s,
                           .create = makePage<TimelineDock>});
     registry.add(PaneInfo{.id = u"log"_s,
                           .title = TimelinePanes::tr("Log"),
+                          .help = "monitoring.md#read-broker-logs",
                           .area = PaneArea::panel,
                           .order = 20,
                           .icon = u"log"_s,

@@ -50,6 +50,7 @@ ActionInfo topicDialogAction(const QString& id, const QString& title, const QStr
 void addPages(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"topics"_s,
                           .title = TopicPanes::tr("Topics"),
+                          .help = "topics.md",
                           .area = PaneArea::page,
                           .order = 20,
                           .icon = u"topics"_s,
@@ -63,6 +64,11 @@ void addPages(PaneRegistry& registry) {
     registry.add(
         PaneInfo{.id = u"topic"_s,
                  .title = TopicPanes::tr("Topic"),
+                 .help = "records.md#read-records",
+                 .tabHelp = {{"ui::StorageTab", "tiered-storage.md#watch-the-tiers-in-the-window"},
+                             {"ui::PartitionsTab", "topics.md#inspect-a-topic"},
+                             {"ui::ConsumersTab", "topics.md#inspect-a-topic"},
+                             {"ui::ConfigEditor", "configuration.md#configure-a-topic"}},
                  .area = PaneArea::child_page,
                  .parent = u"topics"_s,
                  .icon = u"topics"_s,

@@ -19,6 +19,7 @@ void addTransactionPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{
         .id = u"transactions"_s,
         .title = TransactionPanes::tr("Transactions"),
+        .help = "transactions.md",
         .area = PaneArea::page,
         .order = 40,
         .icon = u"transaction"_s,
