@@ -3557,20 +3557,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thành phần này đã được cài đặt.</translation>
     </message>
     <message>
-        <source>The logs of the servers are on the SQL page.</source>
-        <translation>Nhật ký của các máy chủ nằm ở trang SQL.</translation>
-    </message>
-    <message>
         <source>Remove %1?</source>
         <translation>Bỏ %1?</translation>
-    </message>
-    <message>
-        <source>The logs of the workers are on the Connectors page.</source>
-        <translation>Nhật ký của các worker nằm ở trang Connector.</translation>
-    </message>
-    <message>
-        <source>This also deletes all plugins, including those that you added. Connectors and their offsets are kept.</source>
-        <translation>Thao tác này cũng xóa mọi plugin, kể cả plugin do bạn thêm. Các connector và offset của chúng được giữ nguyên.</translation>
     </message>
     <message>
         <source>Whatever uses the component stops working until you install it again. Its data is kept.</source>
@@ -4674,6 +4662,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Connector</source>
         <translation>Connector</translation>
+    </message>
+    <message>
+        <source>The logs of the workers are on the Connectors page.</source>
+        <translation>Nhật ký của các worker nằm ở trang Connector.</translation>
+    </message>
+    <message>
+        <source>This also deletes all plugins, including those that you added. Connectors and their offsets are kept.</source>
+        <translation>Thao tác này cũng xóa mọi plugin, kể cả plugin do bạn thêm. Các connector và offset của chúng được giữ nguyên.</translation>
     </message>
 </context>
 <context>
@@ -7261,10 +7257,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::DestructiveDialog</name>
-    <message>
-        <source>SQL servers store their statements or a query&apos;s state in this topic. Use DROP or TERMINATE instead, unless those servers are no longer used.</source>
-        <translation>Các máy chủ SQL lưu câu lệnh hoặc trạng thái của một truy vấn trong topic này. Hãy dùng DROP hoặc TERMINATE, trừ khi các máy chủ đó không còn được dùng.</translation>
-    </message>
     <message>
         <source>Type “%1” to confirm:</source>
         <translation>Gõ “%1” để xác nhận:</translation>
@@ -18324,6 +18316,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>SQL query</source>
         <translation>Truy vấn SQL</translation>
     </message>
+    <message>
+        <source>SQL servers store their statements or a query&apos;s state in this topic. Use DROP or TERMINATE instead, unless those servers are no longer used.</source>
+        <translation>Các máy chủ SQL lưu câu lệnh hoặc trạng thái của một truy vấn trong topic này. Hãy dùng DROP hoặc TERMINATE, trừ khi các máy chủ đó không còn được dùng.</translation>
+    </message>
+    <message>
+        <source>The logs of the servers are on the SQL page.</source>
+        <translation>Nhật ký của các máy chủ nằm ở trang SQL.</translation>
+    </message>
 </context>
 <context>
     <name>ui::SqlResultModel</name>
@@ -19685,10 +19685,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Ghi…</translation>
     </message>
     <message>
-        <source>Query with SQL</source>
-        <translation>Truy vấn SQL</translation>
-    </message>
-    <message>
         <source>Records</source>
         <translation>Bản ghi</translation>
     </message>
@@ -20028,10 +20024,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Produce to %1</source>
         <translation>Ghi vào %1</translation>
-    </message>
-    <message>
-        <source>Query with SQL</source>
-        <translation>Truy vấn SQL</translation>
     </message>
     <message>
         <source>Copy name</source>

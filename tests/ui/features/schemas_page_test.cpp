@@ -198,8 +198,8 @@ private slots:
         QVERIFY(dialog.clusterLayout().schema_registry);
     }
     void the_schemas_topic_is_guarded() {
-        rig::Context it;
-        const ui::DeleteTopicDialog dialog(*it.cluster, rig::topic("_schemas"), nullptr);
+        SchemasFixture f;
+        const ui::DeleteTopicDialog dialog(f.cluster, rig::topic("_schemas"), nullptr);
         QVERIFY(dialog.findChild<QLineEdit*>());
         const auto endangers = [](const char* topic, std::optional<std::string> policy) {
             return api::endangers_schemas(

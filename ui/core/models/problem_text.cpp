@@ -307,9 +307,19 @@ ProblemText serviceProblemText(const api::Problem& problem, const api::ServiceSt
 
 } // namespace
 
-ServiceText& serviceText(const std::string& id) {
+std::map<std::string, ServiceText>& serviceTexts() {
     static std::map<std::string, ServiceText> all;
-    return all[id];
+    return all;
+}
+
+ServiceText& serviceText(const std::string& id) {
+    return serviceTexts()[id];
+}
+
+QString serviceTopicWarning(std::string_view topic) {
+    for (const auto& [id, service] : serviceTexts())
+        if (QString warning = service.topicWarning(topic); !warning.isEmpty()) return warning;
+    return {};
 }
 
 QString outdatedText(const api::ClusterRow& cluster) {

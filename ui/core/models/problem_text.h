@@ -7,6 +7,7 @@
 
 #include <QString>
 #include <QStringList>
+#include <map>
 #include <vector>
 
 namespace ui {
@@ -37,7 +38,7 @@ struct ProblemText {
     std::vector<ProblemLink> links;
 };
 
-/// How the window presents a feature's api::ServiceStatus.
+/// How the window presents a feature's service outside the feature's own pages. Each member is optional.
 struct ServiceText {
     QString shortName;   ///< For the status bar.
     QString unavailable; ///< The title of ProblemKind::service_unavailable.
@@ -45,9 +46,18 @@ struct ServiceText {
     QString linkText;
     QString page; ///< The link's destination.
     QStringList path;
+    QString topicAction; ///< Offered for each topic. It opens `page` at {"topic", NAME}.
+    /// For a topic of the service that may be deleted, returns what is lost. Empty for any other topic.
+    QString (*topicWarning)(std::string_view topic) = [](std::string_view) { return QString(); };
+    QString urlTitle, urlName; ///< If set, the Client configuration dialog shows the service's URL.
+    /// For the component named like the service: where its logs are, and what removing it deletes.
+    QString componentLogs, componentRemoval;
 };
 /// A feature assigns to it when it adds its panes.
 ServiceText& serviceText(const std::string& id);
+std::map<std::string, ServiceText>& serviceTexts();
+/// The first ServiceText::topicWarning that is not empty.
+QString serviceTopicWarning(std::string_view topic);
 
 /// `nowMs` is the reference for relative times ("12 s ago"). `rows` supplies the active faults.
 ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint64 nowMs);

@@ -11,8 +11,6 @@
 namespace ui {
 
 inline constexpr QLatin1StringView awsEmulatorComponent("aws-emulator");
-/// Its processes belong to clusters, so the account has no log of them.
-inline constexpr QLatin1StringView connectComponent("connect"), sqlComponent("sql");
 
 using aws::riparium::ComponentStatus;
 

@@ -1,5 +1,6 @@
 #include "ui/features/components/components_page.h"
 
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_actions.h"
@@ -116,11 +117,7 @@ void ComponentsPage::showSelected() {
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
     enableUnless(install_, installed ? tr("The component is already installed.") : none);
     enableUnless(remove_, missing);
-    enableUnless(showLog_, installed && qt(*it->name) == connectComponent
-                               ? tr("The logs of the workers are on the Connectors page.")
-                           : installed && qt(*it->name) == sqlComponent
-                               ? tr("The logs of the servers are on the SQL page.")
-                               : missing);
+    enableUnless(showLog_, installed ? serviceText(*it->name).componentLogs : missing);
     summary_->setText(it ? qt(*it->summary) : QString());
     problem_->setText(it ? componentProblem(*it) : QString());
     problem_->setVisible(!problem_->text().isEmpty());
@@ -128,11 +125,11 @@ void ComponentsPage::showSelected() {
 
 void ComponentsPage::confirmRemove() {
     const QString name = list_->key();
+    const QString consequences = serviceText(name.toStdString()).componentRemoval;
     const Deletion deletion{
         name, tr("Remove %1?").arg(name),
-        name == connectComponent
-            ? tr("This also deletes all plugins, including those that you added. Connectors and their "
-                 "offsets are kept.")
+        !consequences.isEmpty()
+            ? consequences
             : tr("Whatever uses the component stops working until you install it again. Its data is kept."),
         tr("Remove")};
     confirmDeletion(cluster_, this, deletion, [this, name] {

@@ -63,7 +63,10 @@ void addConnectorPanes(PaneRegistry& registry) {
             [](int count) { return ConnectorsPage::tr("%n failing connector(s)", nullptr, count); },
         .linkText = ConnectorsPage::tr("Show connectors"),
         .page = u"connectors"_s,
-        .path = {u"connectors"_s}};
+        .path = {u"connectors"_s},
+        .componentLogs = ConnectorsPage::tr("The logs of the workers are on the Connectors page."),
+        .componentRemoval = ConnectorsPage::tr("This also deletes all plugins, including those that you "
+                                               "added. Connectors and their offsets are kept.")};
     registry.add(PaneInfo{.id = u"connectors"_s,
                           .title = ConnectorsPage::tr("Connectors"),
                           .help = "connect.md",

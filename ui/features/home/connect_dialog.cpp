@@ -3,8 +3,8 @@
 #include "api/client_config.h"
 #include "api/commands/topic_commands.h"
 #include "api/rows/schema_registry_row.h"
-#include "features/sql/api/sql_row.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/topic_rules.h"
 #include "ui/core/panes/dialogs.h"
@@ -125,7 +125,9 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     servers_->setObjectName(u"bootstrap"_s);
     auto* services = new QHBoxLayout;
     registryUrl_ = addServiceUrl(services, u"Schema Registry"_s, u"schema.registry.url"_s, this);
-    sqlUrl_ = addServiceUrl(services, u"SQL (ksqlDB REST API)"_s, u"SQL URL"_s, this);
+    for (const auto& [id, service] : serviceTexts())
+        if (!service.urlTitle.isEmpty())
+            serviceUrls_[id] = addServiceUrl(services, service.urlTitle, service.urlName, this);
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
@@ -352,9 +354,12 @@ void ConnectDialog::refresh() {
                                             "under Security, Listeners."));
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
-    sqlUrl_->setText(qt(urlBeside(bootstrap(), bridge.cluster().features.get<api::SqlRow>().url,
-                                  bridge.cluster().features.get<api::SqlRow>().other_urls)));
-    for (CopyField* url : {registryUrl_, sqlUrl_}) url->parentWidget()->setVisible(!url->text().isEmpty());
+    registryUrl_->parentWidget()->setVisible(!registryUrl_->text().isEmpty());
+    for (const auto& [id, field] : serviceUrls_) {
+        const api::ServiceStatus service = bridge.cluster().features.status(id);
+        field->setText(qt(urlBeside(bootstrap(), service.url, service.other_urls)));
+        field->parentWidget()->setVisible(!field->text().isEmpty());
+    }
     saveButton_->setVisible(!examples);
     testButton_->setVisible(listener() != api::ListenerKind::iam); // Only the client has the AWS credentials.
     showSnippets();

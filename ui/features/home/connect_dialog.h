@@ -62,7 +62,7 @@ private:
     QButtonGroup* listeners_ = nullptr;
     CopyField* servers_ = nullptr;
     CopyField* registryUrl_ = nullptr;
-    CopyField* sqlUrl_ = nullptr;
+    std::map<std::string, CopyField*> serviceUrls_; ///< By the ID of the service.
     QCheckBox* fromOutside_ = nullptr;
     QWidget* login_ = nullptr;
     QLineEdit* user_ = nullptr;

@@ -1,6 +1,8 @@
 #include "ui/features/schemas/schema_panes.h"
 
 #include "api/commands/schema_commands.h"
+#include "api/rows/schema_registry_row.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
@@ -35,6 +37,7 @@ void listSubjectItems(ClusterContext& cluster, QObject* context, const PageItems
 
 void addSchemaPanes(PaneRegistry& registry) {
     flowContributors()[u"schemas"_s] = makeSchemaFlow;
+    serviceText(api::SchemaRegistryRow::id) = {.topicWarning = schemasTopicWarning};
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),
                           .help = "schemas.md#browse-and-edit-schemas",

@@ -1,5 +1,6 @@
 #include "ui/features/sql/sql_page.h"
 
+#include "base/topics/service_topics.h"
 #include "features/sql/api/sql_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -47,6 +48,12 @@ void listSqlItems(ClusterContext& cluster, QObject* context, const PageItemsCall
     });
 }
 
+QString sqlTopicWarning(std::string_view topic) {
+    if (!base::is_topic_of(base::TopicService::sql, topic)) return {};
+    return SqlPage::tr("SQL servers store their statements or a query's state in this topic. Use DROP or "
+                       "TERMINATE instead, unless those servers are no longer used.");
+}
+
 } // namespace
 
 void addSqlPanes(PaneRegistry& registry) {
@@ -56,7 +63,12 @@ void addSqlPanes(PaneRegistry& registry) {
         .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
         .failingJobs = [](int count) { return SqlPage::tr("Failing SQL queries: %1").arg(count); },
         .linkText = SqlPage::tr("Open the SQL page"),
-        .page = u"sql"_s};
+        .page = u"sql"_s,
+        .topicAction = SqlPage::tr("Query with SQL"),
+        .topicWarning = sqlTopicWarning,
+        .urlTitle = u"SQL (ksqlDB REST API)"_s,
+        .urlName = u"SQL URL"_s,
+        .componentLogs = SqlPage::tr("The logs of the servers are on the SQL page.")};
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,
                           .help = "sql.md#use-the-sql-page",

@@ -3,6 +3,7 @@
 #include "base/enum_names.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/reasons.h"
@@ -122,7 +123,7 @@ void LogsPage::listSources() {
         nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
     for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
         if (const QString name = qt(*it.name);
-            isInstalled(it) && name != connectComponent && name != sqlComponent)
+            isInstalled(it) && serviceText(*it.name).componentLogs.isEmpty())
             nodes.emplaceBack(name, QString(component_source_prefix + name));
     node_->setItems(nodes);
 }

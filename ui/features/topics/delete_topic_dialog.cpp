@@ -1,11 +1,10 @@
 #include "ui/features/topics/delete_topic_dialog.h"
 
 #include "api/commands/topic_commands.h"
-#include "base/topics/service_topics.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
-#include "ui/features/schemas/registry_access.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -44,11 +43,7 @@ void DestructiveDialog::build(const QString& title, const QString& message, cons
     what->setMinimumWidth(420);
     column_->insertWidget(0, head);
     column_->insertWidget(1, what);
-    const QString warning =
-        base::is_topic_of(base::TopicService::sql, topic_.name)
-            ? tr("SQL servers store their statements or a query's state in this topic. Use DROP or TERMINATE "
-                 "instead, unless those servers are no longer used.")
-            : schemasTopicWarning(topic_.name);
+    const QString warning = serviceTopicWarning(topic_.name);
     if (!warning.isEmpty()) {
         what->setText(message + u"\n\n"_s + warning);
         style::setTone(what, style::Tone::bad);

@@ -2,6 +2,7 @@
 
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -44,16 +45,16 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     head->addWidget(name_);
     head->addSpacing(6);
     head->addWidget(summaryLabel_, 1, Qt::AlignBottom);
-    for (const auto& [text, page] : {std::pair(tr("Query with SQL"), u"sql"_s),
-                                     {tr("Metrics"), u"dashboards"_s},
-                                     {tr("Log segments"), u"xray"_s}}) {
-        if (page == "xray"_L1 && cluster_.isExternal()) continue;
+    const auto addLink = [&](const QString& text, const QString& page) {
         auto* link = new QPushButton(text, this);
         style::setKind(link, "link"_L1);
-        connect(link, &QPushButton::clicked, this,
-                [this, to = page] { cluster_.go(to, {u"topic"_s, topic_}); });
+        connect(link, &QPushButton::clicked, this, [this, page] { cluster_.go(page, {u"topic"_s, topic_}); });
         head->addWidget(link);
-    }
+    };
+    for (const auto& [id, service] : serviceTexts())
+        if (!service.topicAction.isEmpty()) addLink(service.topicAction, service.page);
+    addLink(tr("Metrics"), u"dashboards"_s);
+    if (!cluster_.isExternal()) addLink(tr("Log segments"), u"xray"_s);
     head->addWidget(produce_);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);

@@ -1,9 +1,8 @@
 #include "ui/features/topics/topics_pane.h"
-#include "api/commands/schema_commands.h"
 
-#include "base/topics/service_topics.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -36,10 +35,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The topics of the schema registry and of SQL servers can be deleted after a warning.
+/// The topics of some services can be deleted after a warning.
 bool isProtectedTopic(const api::TopicRow& topic) {
-    return topic.internal && topic.name != api::schemas_topic &&
-           !base::is_topic_of(base::TopicService::sql, topic.name);
+    return topic.internal && serviceTopicWarning(topic.name).isEmpty();
 }
 
 } // namespace
@@ -257,7 +255,10 @@ void TopicsPane::showMenu(const QPoint& at) {
                                        [this, name] { ProduceDraft::of(cluster_).proposeTopic(name); });
     produce->setEnabled(produceDisabledReason(cluster_).isEmpty());
     produce->setToolTip(produceDisabledReason(cluster_));
-    menu->addAction(tr("Query with SQL"), this, [this, name] { cluster_.go(u"sql"_s, {u"topic"_s, name}); });
+    for (const auto& [id, service] : serviceTexts())
+        if (!service.topicAction.isEmpty())
+            menu->addAction(service.topicAction, this,
+                            [this, name, page = service.page] { cluster_.go(page, {u"topic"_s, name}); });
     menu->addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu->addSeparator();
     QAction* purge = menu->addAction(tr("Delete records…"), this, [this, row = *topic] {
