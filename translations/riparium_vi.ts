@@ -3344,22 +3344,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tất cả</translation>
     </message>
     <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>Người dùng</translation>
-    </message>
-    <message>
-        <source>ACLs</source>
-        <translation>ACL</translation>
-    </message>
-    <message>
-        <source>Quotas</source>
-        <translation>Quota</translation>
-    </message>
-    <message>
         <source>Filter differences</source>
         <translation>Lọc các khác biệt</translation>
     </message>
@@ -3422,14 +3406,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors are compared. Records and passwords are not.</source>
         <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota, schema và connector. Không so sánh bản ghi và mật khẩu.</translation>
-    </message>
-    <message>
-        <source>Schemas</source>
-        <translation>Schema</translation>
-    </message>
-    <message>
-        <source>Connectors</source>
-        <translation>Connector</translation>
     </message>
 </context>
 <context>
@@ -16060,6 +16036,26 @@ phút vừa qua</translation>
     <message>
         <source>connectors</source>
         <translation>connector</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Người dùng</translation>
+    </message>
+    <message>
+        <source>Quotas</source>
+        <translation>Quota</translation>
+    </message>
+    <message>
+        <source>Schemas</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Connectors</source>
+        <translation>Connector</translation>
     </message>
 </context>
 <context>

@@ -224,20 +224,14 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
         clone.notes.push_back(
             "The clone keeps its remote segments in its data folder, not in the original's store.");
     }
-    if (resources.users && !resources.users->empty())
-        clone.notes.push_back("The SCRAM users were left out, because their passwords cannot be read.");
-    resources.users.reset();
+    for (const ResourceList& list : resource_lists()) {
+        if (list.clone_note.empty()) continue;
+        if (list.size(resources) > 0) clone.notes.emplace_back(list.clone_note);
+        list.reset(resources);
+    }
     // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
     layout.schema_registry = resources.schemas.has_value();
     resources.schemas.reset();
-    if (resources.connectors && !resources.connectors->empty())
-        clone.notes.push_back(
-            "The connectors were left out, because they would use the original's databases and buckets.");
-    resources.connectors.reset();
-    if (resources.sql && !resources.sql->empty())
-        clone.notes.push_back("The SQL statements were left out, because their queries would repeat the rows "
-                              "of copied topics.");
-    resources.sql.reset();
     if (has_pipelines(resources))
         clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "
                               "use the original's functions and buckets.");

@@ -176,6 +176,14 @@ void name_password_variables(const std::vector<UserSpec>& users, std::vector<Res
                 field.after = fmt::format("(password from ${})", variables[{change.name, field.field}]);
 }
 
+template <auto List>
+constexpr ResourceList resource_list(ResourceType type, std::string_view name, std::string_view note = {}) {
+    return {
+        type, name,
+        [](const ClusterResources& all) { return all.*List ? static_cast<int>((all.*List)->size()) : -1; },
+        [](ClusterResources& all) { (all.*List).reset(); }, note};
+}
+
 } // namespace
 
 bool is_system_topic(std::string_view name) {
@@ -183,10 +191,29 @@ bool is_system_topic(std::string_view name) {
            base::is_service_topic(name);
 }
 
+std::span<const ResourceList> resource_lists() {
+    using enum ResourceType;
+    static constexpr ResourceList lists[] = {
+        resource_list<&ClusterResources::topics>(topic, "topic"),
+        resource_list<&ClusterResources::users>(
+            user, "user", "The SCRAM users were left out, because their passwords cannot be read."),
+        resource_list<&ClusterResources::acls>(acl, "acl"),
+        resource_list<&ClusterResources::quotas>(quota, "quota"),
+        resource_list<&ClusterResources::schemas>(schema, "schema"),
+        resource_list<&ClusterResources::connectors>(
+            connector, "connector",
+            "The connectors were left out, because they would use the original's databases and buckets."),
+        resource_list<&ClusterResources::sql>(sql, "sql",
+                                              "The SQL statements were left out, because their queries would "
+                                              "repeat the rows of copied topics."),
+        resource_list<&ClusterResources::functions>(function, "function"),
+        resource_list<&ClusterResources::mappings>(mapping, "mapping"),
+        resource_list<&ClusterResources::firehose>(firehose, "firehose")};
+    return lists;
+}
+
 std::string_view resource_type_name(ResourceType type) {
-    constexpr std::string_view names[] = {"topic",     "user", "acl",      "quota",   "schema",
-                                          "connector", "sql",  "function", "mapping", "firehose"};
-    return names[static_cast<std::size_t>(type)];
+    return resource_lists()[static_cast<std::size_t>(type)].type_name;
 }
 
 std::string_view scram_mechanism_name(ScramMechanism mechanism) {

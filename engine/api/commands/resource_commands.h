@@ -7,6 +7,8 @@
 #include "api/rows/layout.h"
 #include "serde/schema/definition.h"
 
+#include <span>
+
 namespace api {
 
 struct TopicSpec {
@@ -81,6 +83,17 @@ struct ClusterDocument {
 };
 
 enum class ResourceType { topic, user, acl, quota, schema, connector, sql, function, mapping, firehose };
+
+/// One list of ClusterResources, for code that treats them all alike.
+struct ResourceList {
+    ResourceType type;
+    std::string_view type_name;
+    int (*size)(const ClusterResources&); ///< Returns -1 if the list is unset.
+    void (*reset)(ClusterResources&);
+    std::string_view clone_note; ///< If set, a clone omits the list, and this says why.
+};
+/// In the order of ResourceType.
+std::span<const ResourceList> resource_lists();
 
 /// One setting that differs. An unset value is not set on that side.
 struct FieldChange {

@@ -20,8 +20,8 @@ QLineEdit* makeFilterLine(const QString& placeholder, const QString& name, QWidg
     return line;
 }
 
-QButtonGroup* addSegments(QBoxLayout& row, std::initializer_list<std::pair<int, QString>> buttons,
-                          int checked, QWidget* parent) {
+QButtonGroup* addSegments(QBoxLayout& row, const QList<std::pair<int, QString>>& buttons, int checked,
+                          QWidget* parent) {
     auto* group = new QButtonGroup(parent);
     for (const auto& [id, name] : buttons) {
         auto* button = new QPushButton(name, parent);

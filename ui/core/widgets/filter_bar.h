@@ -1,8 +1,8 @@
 #pragma once
 // Controls for filtering a list: a text field and a segmented button group. UI thread.
 
+#include <QList>
 #include <QString>
-#include <initializer_list>
 #include <utility>
 
 class QBoxLayout;
@@ -16,7 +16,7 @@ namespace ui {
 QLineEdit* makeFilterLine(const QString& placeholder, const QString& name, QWidget* parent);
 
 /// Appends one exclusive button per id to `row`, with `checked` selected.
-QButtonGroup* addSegments(QBoxLayout& row, std::initializer_list<std::pair<int, QString>> buttons,
-                          int checked, QWidget* parent);
+QButtonGroup* addSegments(QBoxLayout& row, const QList<std::pair<int, QString>>& buttons, int checked,
+                          QWidget* parent);
 
 } // namespace ui

@@ -84,16 +84,11 @@ QLayout* CompareDialog::makePickerRow() {
 QLayout* CompareDialog::makeFilterRow() {
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
-    types_ = addSegments(*row,
-                         {{allResourceTypes, tr("All")},
-                          {static_cast<int>(api::ResourceType::topic), tr("Topics")},
-                          {static_cast<int>(api::ResourceType::user), tr("Users")},
-                          {static_cast<int>(api::ResourceType::acl), tr("ACLs")},
-                          {static_cast<int>(api::ResourceType::quota), tr("Quotas")},
-                          {static_cast<int>(api::ResourceType::schema), tr("Schemas")},
-                          {static_cast<int>(api::ResourceType::connector), tr("Connectors")},
-                          {static_cast<int>(api::ResourceType::sql), u"SQL"_s}},
-                         allResourceTypes, this);
+    QList<std::pair<int, QString>> segments{{allResourceTypes, tr("All")}};
+    for (const api::ResourceList& list : api::resource_lists())
+        if (const QString title = resourceFilterTitle(list.type); !title.isEmpty())
+            segments.push_back({static_cast<int>(list.type), title});
+    types_ = addSegments(*row, segments, allResourceTypes, this);
     row->addStretch();
     row->addWidget(filter_ = makeFilterLine(tr("Filter differences"), tr("Filter differences"), this), 1);
     filter_->setObjectName(u"filter"_s);

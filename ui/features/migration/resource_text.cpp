@@ -14,6 +14,35 @@ namespace {
 
 struct ResourceText {
     Q_DECLARE_TR_FUNCTIONS(ui::ResourceText)
+public:
+    QString name, title, plural, counted; ///< A type that has only a name is neither counted nor filtered.
+
+    static ResourceText of(api::ResourceType type, int count = 0) {
+        switch (type) {
+        case api::ResourceType::topic:
+            return {tr("Topic"), tr("Topics"), tr("topics"), tr("%n topic(s)", nullptr, count)};
+        case api::ResourceType::user:
+            return {tr("User"), tr("Users"), tr("users"), tr("%n user(s)", nullptr, count)};
+        case api::ResourceType::acl:
+            return {tr("ACL"), tr("ACLs"), tr("ACLs"), tr("%n ACL(s)", nullptr, count)};
+        case api::ResourceType::quota:
+            return {tr("Quota"), tr("Quotas"), tr("quotas"), tr("%n quota(s)", nullptr, count)};
+        case api::ResourceType::schema:
+            return {tr("Schema"), tr("Schemas"), tr("schemas"), tr("%n schema(s)", nullptr, count)};
+        case api::ResourceType::connector:
+            return {tr("Connector"), tr("Connectors"), tr("connectors"),
+                    tr("%n connector(s)", nullptr, count)};
+        case api::ResourceType::sql:
+            return {u"SQL"_s, u"SQL"_s, tr("SQL statements"), tr("SQL statements")};
+        case api::ResourceType::function:
+            return {u"Lambda"_s};
+        case api::ResourceType::mapping:
+            return {u"Event source mapping"_s};
+        case api::ResourceType::firehose:
+            return {u"Firehose"_s};
+        }
+        return {};
+    }
 };
 
 using ChangeAction = api::ResourceChange::Action;
@@ -66,42 +95,19 @@ LineCell cellWithToolTip(const QString& text) {
 } // namespace
 
 QString resourceTypeName(api::ResourceType type) {
-    switch (type) {
-    case api::ResourceType::topic:
-        return ResourceText::tr("Topic");
-    case api::ResourceType::user:
-        return ResourceText::tr("User");
-    case api::ResourceType::acl:
-        return ResourceText::tr("ACL");
-    case api::ResourceType::schema:
-        return ResourceText::tr("Schema");
-    case api::ResourceType::connector:
-        return ResourceText::tr("Connector");
-    case api::ResourceType::sql:
-        return u"SQL"_s;
-    case api::ResourceType::function:
-        return u"Lambda"_s;
-    case api::ResourceType::mapping:
-        return u"Event source mapping"_s;
-    case api::ResourceType::firehose:
-        return u"Firehose"_s;
-    case api::ResourceType::quota:
-        break;
-    }
-    return ResourceText::tr("Quota");
+    return ResourceText::of(type).name;
+}
+
+QString resourceFilterTitle(api::ResourceType type) {
+    return ResourceText::of(type).title;
 }
 
 QString resourceCountsText(const api::ClusterResources& resources) {
-    const auto count = [](const auto& list) { return static_cast<int>(list->size()); };
     QStringList parts;
-    if (resources.topics) parts << ResourceText::tr("%n topic(s)", nullptr, count(resources.topics));
-    if (resources.users) parts << ResourceText::tr("%n user(s)", nullptr, count(resources.users));
-    if (resources.acls) parts << ResourceText::tr("%n ACL(s)", nullptr, count(resources.acls));
-    if (resources.quotas) parts << ResourceText::tr("%n quota(s)", nullptr, count(resources.quotas));
-    if (resources.schemas) parts << ResourceText::tr("%n schema(s)", nullptr, count(resources.schemas));
-    if (resources.connectors)
-        parts << ResourceText::tr("%n connector(s)", nullptr, count(resources.connectors));
-    if (resources.sql) parts << ResourceText::tr("SQL statements");
+    for (const api::ResourceList& list : api::resource_lists())
+        if (const int count = list.size(resources); count >= 0)
+            parts << ResourceText::of(list.type, count).counted;
+    parts.removeAll(QString());
     return parts.join(u", "_s);
 }
 
@@ -193,16 +199,14 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
     QStringList notes;
     for (const ComparedSide* side : {&left, &right}) {
         QStringList missing;
-        if (!side->resources.topics) missing << ResourceText::tr("topics");
-        if (!side->resources.users) missing << ResourceText::tr("users");
-        if (!side->resources.acls) missing << ResourceText::tr("ACLs");
-        if (!side->resources.quotas) missing << ResourceText::tr("quotas");
-        if (!side->resources.schemas && (left.resources.schemas || right.resources.schemas))
-            missing << ResourceText::tr("schemas");
-        if (!side->resources.connectors && (left.resources.connectors || right.resources.connectors))
-            missing << ResourceText::tr("connectors");
-        if (!side->resources.sql && (left.resources.sql || right.resources.sql))
-            missing << ResourceText::tr("SQL statements");
+        for (const api::ResourceList& list : api::resource_lists()) {
+            // Every cluster has Kafka's own resources. A feature's are missed only if the other side has
+            // them.
+            const bool expected = list.type <= api::ResourceType::quota || list.size(left.resources) >= 0 ||
+                                  list.size(right.resources) >= 0;
+            if (expected && list.size(side->resources) < 0) missing << ResourceText::of(list.type).plural;
+        }
+        missing.removeAll(QString());
         if (!missing.isEmpty())
             notes << (side->isDocument
                           ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
@@ -215,13 +219,8 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
 
 api::ClusterResources comparedResources(const ComparedSide& left, const ComparedSide& right) {
     api::ClusterResources both = left.resources;
-    if (!right.resources.topics) both.topics.reset();
-    if (!right.resources.users) both.users.reset();
-    if (!right.resources.acls) both.acls.reset();
-    if (!right.resources.quotas) both.quotas.reset();
-    if (!right.resources.schemas) both.schemas.reset();
-    if (!right.resources.connectors) both.connectors.reset();
-    if (!right.resources.sql) both.sql.reset();
+    for (const api::ResourceList& list : api::resource_lists())
+        if (list.size(right.resources) < 0) list.reset(both);
     return both;
 }
 

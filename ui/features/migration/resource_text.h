@@ -15,6 +15,8 @@ enum class ChangeMode { plan, comparison };
 
 /// "Topic", "User", "ACL", "Quota", "Schema" or "Connector".
 QString resourceTypeName(api::ResourceType type);
+/// Empty if a comparison has no filter for the type.
+QString resourceFilterTitle(api::ResourceType type);
 /// "4 topics, 2 users, 6 ACLs, 1 quota". A list that is unset is left out.
 QString resourceCountsText(const api::ClusterResources& resources);
 /// Replaces the characters that the name of a local cluster may not contain.
