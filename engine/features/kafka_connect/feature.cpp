@@ -56,7 +56,9 @@ Feature kafka_connect_feature() {
     using namespace kafka_connect;
     return {
         .messages = ipc::message_types(Commands(), Responses(), base::TypeList<api::ConnectRow>()),
-        .local = local::Extension{add_local_services, workers_folder},
+        .local = local::Extension{.add_services = add_local_services,
+                                  .data_folder = workers_folder,
+                                  .certificate = "connect-worker"},
         .external = external::Extension{external::make_feature_service<ExternalConnectors>, load_settings,
                                         only_reads},
         .context_check = contexts::ServiceCheck{"Kafka Connect", validate_settings, test_kafka_connect},

@@ -74,7 +74,7 @@ Feature schema_registry_feature() {
     return {
         .messages = ipc::message_types(api::SchemaCommands(), api::SchemaResponses(),
                                        base::TypeList<api::SchemaRegistryRow>()),
-        .local = local::Extension{add_local_services},
+        .local = local::Extension{.add_services = add_local_services, .certificate = "schema-registry"},
         .external =
             external::Extension{external::make_feature_service<ExternalSchemas>, load_settings, only_reads},
         .context_check = contexts::ServiceCheck{"Schema registry", validate_settings, test_schema_registry},

@@ -58,7 +58,7 @@ Feature sql_feature() {
     return {
         .messages =
             ipc::message_types(api::SqlCommands(), api::SqlResponses(), base::TypeList<api::SqlRow>()),
-        .local = local::Extension{add_local_services},
+        .local = local::Extension{.add_services = add_local_services, .certificate = "sql-server"},
         .external =
             external::Extension{external::make_feature_service<ExternalSql>, load_settings, only_reads},
         .context_check = contexts::ServiceCheck{"Streaming SQL", validate_settings, test_ksqldb},

@@ -76,10 +76,12 @@ bool belongs_to_cluster(const fs::path& entry) {
 bool is_security_file(std::string_view name) {
     for (const std::string_view known :
          {"ca.pem", "ca.key", "ca.crl", "ca.cross", "trusted.pem", "account-ca.pem", "client-cas.pem",
-          "keyring.json", "master-key-place", "oldest-remote-key", ".turn", "owner.pem", "owner.key",
-          "schema-registry.pem", "schema-registry.key", "connect-worker.pem", "connect-worker.key",
-          "sql-server.pem", "sql-server.key"})
+          "keyring.json", "master-key-place", "oldest-remote-key", ".turn", "owner.pem", "owner.key"})
         if (name == known) return true;
+    for (const Extension& extension : base::extensions<Extension>())
+        if (const std::string stem(extension.certificate);
+            !stem.empty() && (name == stem + ".pem" || name == stem + ".key"))
+            return true;
     for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"})
         for (const std::string_view suffix : {".pem", ".key", ".own.pem", ".own.key", ".signers"})
             if (is_numbered_name(name, prefix, suffix)) return true;

@@ -12,6 +12,8 @@ struct Extension {
     void (*add_services)(FeatureHost& host);
     /// The feature's folder in the data folder, if it has one. It is deleted with the cluster.
     std::string_view data_folder{};
+    /// The base name of its certificate and key in the folder `security`. They are deleted too.
+    std::string_view certificate{};
 };
 
 } // namespace local
