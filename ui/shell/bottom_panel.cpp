@@ -6,7 +6,6 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
-#include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QDateTime>
 #include <QEvent>
@@ -116,14 +115,12 @@ void BottomPanel::setCluster(ClusterContext* cluster) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
         History::of(cluster_->bridge()).disconnect(this);
-        PipelineMonitor::of(*cluster_).disconnect(this);
     }
     cluster_ = cluster;
     if (cluster_) {
         SessionBridge& bridge = cluster_->bridge();
         connect(&bridge, &SessionBridge::clusterChanged, this, &BottomPanel::refreshTabs);
         connect(&Health::of(bridge), &Health::changed, this, &BottomPanel::refreshTabs);
-        connect(&PipelineMonitor::of(*cluster_), &PipelineMonitor::changed, this, &BottomPanel::refreshTabs);
         connect(&History::of(bridge), &History::appended, this, &BottomPanel::refreshLatestEvent);
     }
     for (int tab = 0; cluster_ && tab < tabs_->count(); ++tab)

@@ -239,6 +239,8 @@ ClusterContext* MainWindow::currentCluster() const {
 void MainWindow::onClusterAdded(ClusterContext* cluster) {
     connect(cluster, &ClusterContext::actionRequested, this,
             [this, cluster](const QString& id) { runAction(id, cluster); });
+    for (const PaneInfo* pane : registry_.panes(PaneArea::page))
+        if (pane->onClusterAdded) pane->onClusterAdded(*cluster);
     notices_->watchCluster(cluster);
     background_->notifyAboutAlarms(*cluster);
     updateRefreshRate();

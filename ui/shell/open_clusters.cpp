@@ -3,7 +3,6 @@
 #include "api/commands/context_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/remote_store.h"
-#include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QApplication>
 #include <QDateTime>
@@ -273,7 +272,6 @@ ClusterContext* OpenClusters::addCluster(api::ClusterLayout layout, const QStrin
     cluster->setKeyring(factory_.keyring);
     cluster->setAccount(account_);
     if (account_.isOpen()) account_.adopt(document, dataDir, this, {});
-    PipelineMonitor::of(*cluster); // Opens the account if the cluster has pipelines, so that they run.
     connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, [this, cluster] {
         const api::ClusterLayout& now = cluster->layout();
         recent_.setAzAndBrokerCounts(cluster->document(), static_cast<int>(now.azs.size()),

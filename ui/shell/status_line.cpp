@@ -9,7 +9,6 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/faults/problems_dock.h"
-#include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -91,13 +90,11 @@ void StatusLine::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
-        PipelineMonitor::of(*cluster_).disconnect(this);
     }
     cluster_ = cluster;
     if (cluster_) {
         connect(&cluster_->bridge(), &SessionBridge::clusterChanged, this, &StatusLine::update);
         connect(&Health::of(cluster_->bridge()), &Health::changed, this, &StatusLine::update);
-        connect(&PipelineMonitor::of(*cluster_), &PipelineMonitor::changed, this, &StatusLine::update);
     }
     update();
 }

@@ -24,6 +24,7 @@ public:
     void refresh();
 
 signals:
+    /// A feature that keeps problems of its own also emits it.
     void changed();
 
 private:

@@ -60,6 +60,8 @@ struct PaneInfo {
     std::vector<api::DataKind> data = {api::DataKind::metadata};
     /// Requests the page's items. If there is a response, `done` runs later, while `context` exists.
     void (*listItems)(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) = nullptr;
+    /// For a page: called when a window gets a cluster, even if the page is never shown.
+    void (*onClusterAdded)(ClusterContext& cluster) = nullptr;
 
     bool appliesTo(const ClusterContext& cluster) const {
         return !needs || cluster.bridge().cluster().capabilities.*needs;

@@ -259,7 +259,6 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     outer->addWidget(scroll);
 
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
-    connect(&PipelineMonitor::of(cluster_), &PipelineMonitor::changed, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);

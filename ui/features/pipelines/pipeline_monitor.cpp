@@ -1,5 +1,6 @@
 #include "ui/features/pipelines/pipeline_monitor.h"
 #include "aws/types/riparium.h"
+#include "ui/core/bridge/health.h"
 
 #include <QSettings>
 #include <algorithm>
@@ -30,6 +31,9 @@ const PipelineMonitor* PipelineMonitor::find(const ClusterContext& cluster) {
 PipelineMonitor::PipelineMonitor(ClusterContext& cluster) : QObject(&cluster), cluster_(cluster) {
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &PipelineMonitor::refresh);
+    connect(this, &PipelineMonitor::changed, this, [&bridge = cluster.bridge()] {
+        if (Health::find(bridge)) emit Health::of(bridge).changed();
+    });
     // Not queued: the account may be opened to forget this cluster, which a later adoption would undo.
     connect(&cluster.account(), &AccountLink::opened, this, &PipelineMonitor::refresh);
     if (cluster.account().isOpen())

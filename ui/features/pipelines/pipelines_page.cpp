@@ -59,7 +59,9 @@ void addPipelinePanes(PaneRegistry& registry) {
                           .count = pipelineCount,
                           .section = PaneSection::pipelines,
                           .keywords = u"Lambda, event source mapping, Firehose, delivery stream, OffsetLag"_s,
-                          .data = {}});
+                          .data = {},
+                          // Opens the account if the cluster has pipelines, so that they run.
+                          .onClusterAdded = [](ClusterContext& cluster) { PipelineMonitor::of(cluster); }});
     registry.add(pageAction(u"pipeline.mapping"_s, PipelinesPage::tr("Create an event source mapping…"),
                             u"Lambda, trigger"_s, {u"pipelines"_s, {}, u"createMapping"_s}));
     registry.add(pageAction(u"pipeline.stream"_s, PipelinesPage::tr("Create a Firehose stream…"),

@@ -1,7 +1,6 @@
 #include "ui/shell/sidebar/sidebar.h"
 
 #include "ui/core/bridge/health.h"
-#include "ui/features/pipelines/pipeline_monitor.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_list.h"
 
@@ -73,7 +72,6 @@ void Sidebar::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
-        PipelineMonitor::of(*cluster_).disconnect(this);
     }
     cluster_ = cluster;
     if (cluster_) {
@@ -84,7 +82,6 @@ void Sidebar::setCluster(ClusterContext* cluster) {
             connect(&bridge, signal, this, &Sidebar::refresh);
         connect(&bridge, &SessionBridge::topicsChanged, this, &Sidebar::refresh);
         connect(&Health::of(bridge), &Health::changed, this, &Sidebar::refresh);
-        connect(&PipelineMonitor::of(*cluster_), &PipelineMonitor::changed, this, &Sidebar::refresh);
     }
     switcher_->setCluster(cluster);
     setFocusProxy(cluster ? static_cast<QWidget*>(clusterPages_) : switcher_);
