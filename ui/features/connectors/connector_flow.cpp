@@ -84,6 +84,10 @@ public:
         sources.reportFailuresOf(poller_);
     }
 
+    void fillAddMenu(QMenu& menu) override {
+        menu.addAction(DataFlow::tr("Connector…"), this, [this] { cluster_.run(u"connector.create"_s); });
+    }
+
     void addTo(FlowInputs& inputs) const override {
         for (const api::ConnectorStatus& it : listed_.connectors) {
             FlowStage& stage = inputs.stages.emplace_back(connectorStage(it));

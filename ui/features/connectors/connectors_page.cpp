@@ -55,7 +55,7 @@ void listConnectorItems(ClusterContext& cluster, QObject* context, const PageIte
 } // namespace
 
 void addConnectorPanes(PaneRegistry& registry) {
-    flowContributors()[u"connectors"_s] = makeConnectorFlow;
+    flowContributors()[20] = makeConnectorFlow;
     serviceText(api::ConnectRow::id) = {
         .shortName = u"Connect"_s,
         .unavailable = ConnectorsPage::tr("Kafka Connect is unavailable"),

@@ -53,6 +53,7 @@ DataFlowPage::DataFlowPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     auto* body = new QWidget(this);
     auto* column = new QBoxLayout(QBoxLayout::TopToBottom, body);
     sources_ = new FlowSources(cluster, *body);
+    sources_->fillAddMenu(*addMenu_);
     layout()->addWidget(body);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(limitations_ = new QLabel(body));
@@ -107,19 +108,7 @@ QPushButton* DataFlowPage::buildAddButton() {
     style::setKind(button, "primary"_L1);
     button->setStyleSheet(
         u"QPushButton::menu-indicator { subcontrol-position: right center; right: 6px; }"_s);
-    button->setMenu(new QMenu(button));
-    const auto add = [&](const QString& title, const QString& action) {
-        button->menu()->addAction(title, this, [this, action] { cluster_.run(action); });
-    };
-    add(DataFlow::tr("Topic…"), u"topic.create"_s);
-    add(DataFlow::tr("Producer…"), u"application.produce"_s);
-    add(DataFlow::tr("Consumer group…"), u"application.consume"_s);
-    add(DataFlow::tr("Connector…"), u"connector.create"_s);
-    button->menu()->addAction(DataFlow::tr("SQL query"), this, [this] { cluster_.go(u"sql"_s); });
-    if (cluster_.isExternal()) return button;
-    add(DataFlow::tr("Lambda event source mapping…"), u"pipeline.mapping"_s);
-    add(DataFlow::tr("Firehose stream…"), u"pipeline.stream"_s);
-    add(u"MSK Replicator…"_s, u"msk.replicator"_s);
+    button->setMenu(addMenu_ = new QMenu(button));
     return button;
 }
 

@@ -10,6 +10,7 @@
 class QCheckBox;
 class QLabel;
 class QLineEdit;
+class QMenu;
 class QPushButton;
 class QSplitter;
 
@@ -52,6 +53,7 @@ private:
     bool isFiltered() const;
 
     ClusterContext& cluster_;
+    QMenu* addMenu_ = nullptr;
     FlowSources* sources_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QCheckBox* problemsOnly_ = nullptr;

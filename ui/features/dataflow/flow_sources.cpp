@@ -26,8 +26,8 @@ bool isLagRising(const GroupLags::Line* line) {
 
 } // namespace
 
-std::map<QString, FlowContributorFactory>& flowContributors() {
-    static std::map<QString, FlowContributorFactory> all;
+std::map<int, FlowContributorFactory>& flowContributors() {
+    static std::map<int, FlowContributorFactory> all;
     return all;
 }
 
@@ -57,7 +57,7 @@ FlowSources::FlowSources(ClusterContext& cluster, QWidget& page)
     // An external session already polls the offsets, within its request budget.
     reportFailuresOf(
         addPoller(groups_, [this] { return queryIf(!cluster_.isExternal(), api::DescribeGroups{}); }));
-    for (const auto& [name, create] : flowContributors()) contributors_.push_back(create(*this));
+    for (const auto& [position, create] : flowContributors()) contributors_.push_back(create(*this));
 }
 
 void FlowSources::setWindow(int seconds) {
@@ -119,6 +119,13 @@ QStringList FlowSources::limitations() const {
     all.removeAll(QString());
     all.removeDuplicates();
     return all;
+}
+
+void FlowSources::fillAddMenu(QMenu& menu) {
+    menu.addAction(DataFlow::tr("Topic…"), this, [this] { cluster_.run(u"topic.create"_s); });
+    menu.addAction(DataFlow::tr("Producer…"), this, [this] { cluster_.run(u"application.produce"_s); });
+    menu.addAction(DataFlow::tr("Consumer group…"), this, [this] { cluster_.run(u"application.consume"_s); });
+    for (FlowContributor* contributor : contributors_) contributor->fillAddMenu(menu);
 }
 
 QWidget* FlowSources::detailOf(const QString& nodeId) {

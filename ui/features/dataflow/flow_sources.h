@@ -8,6 +8,8 @@
 #include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_builder.h"
 
+#include <QMenu>
+
 namespace ui {
 
 inline std::optional<api::Command> queryIf(bool condition, api::Command query) {
@@ -30,6 +32,7 @@ public:
     QStringList limitations() const;
     /// See FlowContributor::detailOf().
     QWidget* detailOf(const QString& nodeId);
+    void fillAddMenu(QMenu& menu);
 
     // For contributors:
     ClusterContext& cluster() const { return cluster_; }
@@ -77,6 +80,7 @@ public:
     virtual void addTo(FlowInputs& inputs) const = 0;
     /// Returns a widget that now shows the node, or null to use the generic one.
     virtual QWidget* detailOf(const QString& /*nodeId*/, QWidget* /*parent*/) { return nullptr; }
+    virtual void fillAddMenu(QMenu& /*menu*/) {}
 
 protected:
     FlowSources& sources_;
@@ -84,7 +88,7 @@ protected:
 };
 
 using FlowContributorFactory = FlowContributor* (*)(FlowSources&);
-/// By the feature's name. A feature assigns to it when it adds its panes.
-std::map<QString, FlowContributorFactory>& flowContributors();
+/// By position in the Add menu. A feature assigns to it when it adds its panes.
+std::map<int, FlowContributorFactory>& flowContributors();
 
 } // namespace ui

@@ -71,6 +71,15 @@ public:
         connect(&PipelineMonitor::of(cluster_), &PipelineMonitor::changed, &sources, &FlowSources::changed);
     }
 
+    void fillAddMenu(QMenu& menu) override {
+        if (cluster_.isExternal()) return;
+        menu.addAction(DataFlow::tr("Lambda event source mapping…"), this,
+                       [this] { cluster_.run(u"pipeline.mapping"_s); });
+        menu.addAction(DataFlow::tr("Firehose stream…"), this,
+                       [this] { cluster_.run(u"pipeline.stream"_s); });
+        menu.addAction(u"MSK Replicator…"_s, this, [this] { cluster_.run(u"msk.replicator"_s); });
+    }
+
     void addTo(FlowInputs& inputs) const override {
         const PipelineMonitor& monitor = PipelineMonitor::of(cluster_);
         for (const PipelineStatus& it : monitor.pipelines())

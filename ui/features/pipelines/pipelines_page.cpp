@@ -49,7 +49,7 @@ Line pipelineLine(const PipelineStatus& it) {
 } // namespace
 
 void addPipelinePanes(PaneRegistry& registry) {
-    flowContributors()[u"pipelines"_s] = makePipelineFlow;
+    flowContributors()[40] = makePipelineFlow;
     registry.add(PaneInfo{.id = u"pipelines"_s,
                           .title = PipelinesPage::tr("Pipelines"),
                           .help = "lambda.md#use-the-pipelines-page",

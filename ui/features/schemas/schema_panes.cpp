@@ -36,7 +36,7 @@ void listSubjectItems(ClusterContext& cluster, QObject* context, const PageItems
 } // namespace
 
 void addSchemaPanes(PaneRegistry& registry) {
-    flowContributors()[u"schemas"_s] = makeSchemaFlow;
+    flowContributors()[10] = makeSchemaFlow;
     serviceText(api::SchemaRegistryRow::id) = {.topicWarning = schemasTopicWarning};
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),

@@ -25,6 +25,10 @@ public:
         }));
     }
 
+    void fillAddMenu(QMenu& menu) override {
+        menu.addAction(DataFlow::tr("SQL query"), this, [this] { cluster_.go(u"sql"_s); });
+    }
+
     void addTo(FlowInputs& inputs) const override {
         for (api::SqlQuery query : catalog_.queries) {
             if (state() != api::ServiceState::running) query.state = "UNRESPONSIVE";

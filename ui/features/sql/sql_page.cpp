@@ -57,7 +57,7 @@ QString sqlTopicWarning(std::string_view topic) {
 } // namespace
 
 void addSqlPanes(PaneRegistry& registry) {
-    flowContributors()[u"sql"_s] = makeSqlFlow;
+    flowContributors()[30] = makeSqlFlow;
     serviceText(api::SqlRow::id) = {
         .shortName = u"SQL"_s,
         .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
