@@ -1,9 +1,8 @@
 #include "ui/core/models/record_text.h"
 
+#include "base/json/members.h"
+
 #include <QDateTime>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 namespace ui {
 namespace {
@@ -31,22 +30,23 @@ base::Bytes bytesOf(const std::optional<base::Buffer>& part) {
 }
 
 /// Adds the bytes as text or null under `name`, or under `name` + "Base64" if they are binary.
-void putBytesField(QJsonObject& object, const QString& name, bool null, base::Bytes bytes) {
+void putBytesField(base::JsonObject& object, const std::string& name, bool null, base::Bytes bytes) {
     if (null)
-        object.insert(name, QJsonValue::Null);
+        object[name] = nullptr;
     else if (isText(bytes))
-        object.insert(name, QString::fromUtf8(asQByteArray(bytes)));
+        object[name] = std::string(base::as_text(bytes));
     else
-        object.insert(name + QStringLiteral("Base64"), QString::fromLatin1(asQByteArray(bytes).toBase64()));
+        object[name + "Base64"] = asQByteArray(bytes).toBase64().toStdString();
 }
 
-QJsonArray headersOf(const api::Record& record) {
-    QJsonArray headers;
+base::JsonArray headersOf(const api::Record& record) {
+    base::JsonArray headers;
     for (const api::Header& header : record.headers) {
-        QJsonObject entry{{QStringLiteral("key"), QString::fromStdString(header.key)}};
-        putBytesField(entry, QStringLiteral("value"), !header.value,
+        base::JsonObject entry;
+        entry["key"] = QString::fromStdString(header.key).toStdString(); // Replaces invalid UTF-8.
+        putBytesField(entry, "value", !header.value,
                       header.value ? base::Bytes(*header.value) : base::Bytes{});
-        headers.append(entry);
+        headers.push_back(std::move(entry));
     }
     return headers;
 }
@@ -112,22 +112,22 @@ std::optional<std::vector<base::Byte>> parseHex(const QString& text) {
 }
 
 QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decoded) {
-    QJsonObject object{{QStringLiteral("partition"), record.partition},
-                       {QStringLiteral("offset"), static_cast<qint64>(record.offset)},
-                       {QStringLiteral("timestamp"), static_cast<qint64>(record.timestamp_ms)}};
-    object.insert(QStringLiteral("timestampType"),
-                  record.log_append_time ? QStringLiteral("LogAppendTime") : QStringLiteral("CreateTime"));
-    QByteArray verbatim; // QJsonObject would reorder the members and round the numbers.
+    base::JsonObject object;
+    QByteArray verbatim; // Parsing would drop duplicate members and round the numbers.
     const auto put = [&](const QByteArray& name, const std::optional<base::Buffer>& part,
                          const QByteArray& json) {
-        if (json.isEmpty()) return putBytesField(object, QString::fromLatin1(name), !part, bytesOf(part));
+        if (json.isEmpty()) return putBytesField(object, name.toStdString(), !part, bytesOf(part));
         verbatim += ",\"" + name + "\":" + json + ",\"" + name + "Base64\":\"" +
                     asQByteArray(bytesOf(part)).toBase64() + '"';
     };
+    object["headers"] = headersOf(record);
     put("key", record.key, decoded.key);
+    object["offset"] = record.offset;
+    object["partition"] = record.partition;
+    object["timestamp"] = record.timestamp_ms;
+    object["timestampType"] = record.log_append_time ? "LogAppendTime" : "CreateTime";
     put("value", record.value, decoded.value);
-    object.insert(QStringLiteral("headers"), headersOf(record));
-    return QJsonDocument(object).toJson(QJsonDocument::Compact).chopped(1) + verbatim + "}\n";
+    return QByteArray::fromStdString(base::json_text(std::move(object))).chopped(1) + verbatim + "}\n";
 }
 
 QByteArray recordCsvHeader() {
@@ -143,8 +143,7 @@ QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded
                     .toString(Qt::ISODateWithMs)
                     .toLatin1();
     line += ',' + csvBytes(record.key, decoded.key) + ',' + csvBytes(record.value, decoded.value) + ',';
-    if (!record.headers.empty())
-        line += csvField(QString::fromUtf8(QJsonDocument(headersOf(record)).toJson(QJsonDocument::Compact)));
+    if (!record.headers.empty()) line += csvField(QString::fromStdString(base::json_text(headersOf(record))));
     line += ',' + (decoded.key.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.key)).toBase64());
     line += ',' + (decoded.value.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.value)).toBase64());
     return line + "\r\n";

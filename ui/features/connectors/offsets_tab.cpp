@@ -1,5 +1,6 @@
 #include "ui/features/connectors/offsets_tab.h"
 
+#include "base/json/members.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/form_dialog.h"
@@ -10,8 +11,6 @@
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/tab_parts.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QLineEdit>
 #include <algorithm>
 
@@ -23,19 +22,17 @@ namespace {
 
 /// A sink's next record, or nullopt for the offset of a source.
 std::optional<api::FailedRecord> sinkPosition(const api::ConnectorOffset& offset) {
-    const auto partition = QJsonDocument::fromJson(QByteArray::fromStdString(offset.partition));
-    const auto value = QJsonDocument::fromJson(QByteArray::fromStdString(offset.offset));
-    if (!partition["kafka_topic"_L1].isString()) return std::nullopt;
-    return api::FailedRecord{partition["kafka_topic"_L1].toString().toStdString(),
-                             partition["kafka_partition"_L1].toInt(), value["kafka_offset"_L1].toInteger()};
+    const auto partition = base::parse_object(offset.partition);
+    if (!partition || base::text_at(*partition, "kafka_topic").empty()) return std::nullopt;
+    const auto value = base::parse_object(offset.offset);
+    return api::FailedRecord{base::text_at(*partition, "kafka_topic"),
+                             static_cast<std::int32_t>(base::number_at(*partition, "kafka_partition")),
+                             value ? base::number_at(*value, "kafka_offset") : 0};
 }
 
 api::ConnectorOffset sinkOffset(const api::FailedRecord& place, qint64 offset) {
-    const auto text = [](const QJsonObject& object) {
-        return QJsonDocument(object).toJson(QJsonDocument::Compact).toStdString();
-    };
-    return {text({{u"kafka_topic"_s, qt(place.topic)}, {u"kafka_partition"_s, place.partition}}),
-            text({{u"kafka_offset"_s, offset}})};
+    const base::JsonObject partition{{"kafka_partition", place.partition}, {"kafka_topic", place.topic}};
+    return {base::json_text(partition), base::json_text(base::JsonObject{{"kafka_offset", offset}})};
 }
 
 Line connectorOffsetLine(const api::ConnectorOffset& it) {
@@ -53,7 +50,7 @@ std::optional<api::ConnectorOffset> editedOffset(const api::ConnectorOffset& bef
         bool valid = false;
         const qint64 offset = text.toLongLong(&valid);
         if (valid && offset >= 0) return sinkOffset(*sink, offset);
-    } else if (QJsonDocument::fromJson(text.toUtf8()).isObject()) {
+    } else if (base::parse_object(text.toStdString())) {
         return api::ConnectorOffset{before.partition, text.toStdString()};
     }
     return std::nullopt;

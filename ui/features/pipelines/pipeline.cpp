@@ -1,11 +1,10 @@
 #include "ui/features/pipelines/pipeline.h"
 
+#include "base/json/containers.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
+#include <algorithm>
 
 namespace ui {
 
@@ -38,15 +37,17 @@ QStringList s3PathOf(const PipelineStatus& stream) {
 }
 
 std::vector<EventRecord> recordsOfEvent(const QByteArray& event) {
-    const auto decode = [](const QJsonValue& text) {
-        return QByteArray::fromBase64(text.toString().toLatin1());
+    const auto decode = [](const base::Json& record, std::string_view name) {
+        return QByteArray::fromBase64(base::text_at(base::members_of(record), name).c_str());
     };
-    const QJsonObject partitions = QJsonDocument::fromJson(event)["records"_L1].toObject();
+    const base::JsonObject root = base::parse_object(event.toStdString()).value_or(base::JsonObject());
     std::vector<EventRecord> records;
-    for (const QString& partition : partitions.keys())
-        for (const QJsonValue record : partitions[partition].toArray())
-            records.push_back({partition, record["offset"_L1].toInteger(), decode(record["key"_L1]),
-                               decode(record["value"_L1])});
+    for (const auto& [partition, batch] : base::object_at(root, "records"))
+        for (const base::Json& record : base::elements_of(batch))
+            records.push_back({qt(std::string(partition)),
+                               base::number_at(base::members_of(record), "offset"), decode(record, "key"),
+                               decode(record, "value")});
+    std::ranges::stable_sort(records, {}, &EventRecord::partition);
     return records;
 }
 

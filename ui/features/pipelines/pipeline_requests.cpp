@@ -1,8 +1,8 @@
 #include "ui/features/pipelines/pipeline_requests.h"
+#include "base/json/members.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QJsonDocument>
 #include <QUrl>
 
 namespace ui {
@@ -142,7 +142,7 @@ QString formError(const MappingForm& form) {
 
 QString settingsError(const MappingForm& form) {
     for (const QString& pattern : filterPatterns(form))
-        if (!QJsonDocument::fromJson(pattern.toUtf8()).isObject())
+        if (!base::parse_object(pattern.toStdString()))
             return PipelineRequests::tr("The filter %1 is not a JSON object. Write each pattern on one line.")
                 .arg(pattern);
     return {};

@@ -1,12 +1,11 @@
 #include "ui/features/sql/sql_result_model.h"
 
+#include "base/json/members.h"
 #include "features/sql/api/sql_script.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -189,8 +188,7 @@ QByteArray SqlResultModel::csv() const {
 QByteArray SqlResultModel::jsonLines() const {
     std::vector<QByteArray> names;
     for (const api::SqlColumn& column : columns_)
-        names.push_back(
-            QJsonDocument(QJsonArray{qt(column.name)}).toJson(QJsonDocument::Compact).mid(1).chopped(1));
+        names.push_back(QByteArray::fromStdString(base::json_text(base::Json(column.name))));
     QByteArray all;
     for (const Row* row : displayed_) {
         QByteArrayList members;
