@@ -3,7 +3,6 @@
 
 #include "app/ctl/commands/run.h"
 #include "api/analysis/resource_diff.h"
-#include "api/rows/remote_store.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/listeners.h"
@@ -85,10 +84,8 @@ base::Result<> check_declared_layout(const Invocation& call, const std::string& 
 }
 
 /// Fails unless the user has approved the document's connectors, or has passed --connect.
-base::Result<> enable_declared_connectors(const Invocation& call, const api::ClusterResources& resources,
-                                          api::ClusterLayout& layout) {
+base::Result<> check_declared_connectors(const Invocation& call, const api::ClusterResources& resources) {
     if (!resources.connectors || resources.connectors->empty()) return {};
-    layout.connect_workers = std::max(layout.connect_workers, 1);
     const std::string document = *call.value("--file");
     for (const api::ConnectorSpec& connector : *resources.connectors)
         if (!call.has("--connect") &&
@@ -121,12 +118,9 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     if (document)
         if (const auto approved = check_declared_layout(call, *document, *layout); !approved)
             return approved.error();
-    api::follow_tiered_topics(*layout, declared->resources);
-    layout->schema_registry |= declared->resources.schemas && !declared->resources.schemas->empty();
-    if (declared->resources.sql && !declared->resources.sql->empty())
-        layout->sql_servers = std::max(layout->sql_servers, 1);
-    if (const auto enabled = enable_declared_connectors(call, declared->resources, *layout); !enabled)
-        return enabled.error();
+    if (const auto approved = check_declared_connectors(call, declared->resources); !approved)
+        return approved.error();
+    local::enable_needed_features(declared->resources, *layout);
     layout->address_range = 0; // The document's cluster may be running in that range.
     auto parsed = parse_serve_options(call, std::move(*layout), base::log::Level::error);
     if (!parsed) return parsed.error();

@@ -52,6 +52,10 @@ struct ClusterLayout {
     bool operator==(const ClusterLayout&) const = default;
 };
 
+/// The number of processes of each service, by its key in a cluster document.
+inline constexpr std::pair<const char*, std::int32_t ClusterLayout::*> service_process_counts[] = {
+    {"connect_workers", &ClusterLayout::connect_workers}, {"sql_servers", &ClusterLayout::sql_servers}};
+
 /// Returns the preset `single`, `dev`, `ha` or `ha6` (1x1, 1x3, 3x1 or 3x2 AZs x brokers), or an error.
 /// Broker IDs are assigned round-robin across the AZs, as on MSK: a:1, b:2, c:3, a:4 and so on.
 base::Result<ClusterLayout> preset(std::string_view name);

@@ -144,10 +144,11 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
 } // namespace
 
 DocumentField::Words layout_keys() {
-    return {"name",          "preset",          "azs",
-            "listeners",     "network_rules",   "addresses",
-            "broker_config", "schema_registry", "connect_workers",
-            "sql_servers",   "tiered_storage",  "enforce_volume_size"};
+    DocumentField::Words keys{"name",          "preset",    "azs",           "listeners",
+                              "network_rules", "addresses", "broker_config", "schema_registry"};
+    for (const auto& [key, member] : api::service_process_counts) keys.push_back(key);
+    keys.insert(keys.end(), {"tiered_storage", "enforce_volume_size"});
+    return keys;
 }
 
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
@@ -169,10 +170,9 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["network_rules"]) read_network_rules(field, layout);
     if (const auto field = root["broker_config"]) read_broker_config(field, layout);
     if (const auto field = root["schema_registry"]) layout.schema_registry = field.boolean();
-    if (const auto field = root["connect_workers"])
-        layout.connect_workers = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
-    if (const auto field = root["sql_servers"])
-        layout.sql_servers = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
+    for (const auto& [key, member] : api::service_process_counts)
+        if (const auto field = root[key])
+            layout.*member = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
     read_storage(root, layout);
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
@@ -200,9 +200,8 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
         for (const std::string& rule : *layout.network_rules) rules.add({}, Kind::string, rule);
     }
     if (layout.schema_registry) root.add("schema_registry", Kind::boolean, "true");
-    if (layout.connect_workers > 0)
-        root.add("connect_workers", Kind::number, std::to_string(layout.connect_workers));
-    if (layout.sql_servers > 0) root.add("sql_servers", Kind::number, std::to_string(layout.sql_servers));
+    for (const auto& [key, member] : api::service_process_counts)
+        if (layout.*member > 0) root.add(key, Kind::number, std::to_string(layout.*member));
     write_storage(layout, root);
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);

@@ -269,4 +269,9 @@ std::filesystem::path resolve_data_dir(const std::filesystem::path& named) {
     return only.empty() ? named : only;
 }
 
+void enable_needed_features(const api::ClusterResources& resources, api::ClusterLayout& layout) {
+    DocumentErrors none; // An empty document has no key that could conflict.
+    enable_needed_features(DocumentField(DocumentNode(), none), resources, layout);
+}
+
 } // namespace local

@@ -62,4 +62,7 @@ std::filesystem::path default_data_dir(const std::filesystem::path& document);
 /// Resolves a document, a data folder or a folder that contains one data folder to that data folder.
 std::filesystem::path resolve_data_dir(const std::filesystem::path& named);
 
+/// Turns on what `resources` need in a layout that is not from their document, such as a preset.
+void enable_needed_features(const api::ClusterResources& resources, api::ClusterLayout& layout);
+
 } // namespace local
