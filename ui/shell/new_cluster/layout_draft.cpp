@@ -18,18 +18,6 @@ std::string azName(std::size_t index) {
     return std::string(1, static_cast<char>('a' + index));
 }
 
-/// Copies the settings that neither a preset nor Undo changes.
-void keepDraftOptions(const api::ClusterLayout& from, api::ClusterLayout& to) {
-    to.name = from.name;
-    to.address_range = from.address_range;
-    to.listeners = from.listeners;
-    to.schema_registry = from.schema_registry;
-    to.sql_servers = from.sql_servers;
-    to.connect_workers = from.connect_workers;
-    to.tiered_storage = from.tiered_storage;
-    to.enforce_volume_size = from.enforce_volume_size;
-}
-
 } // namespace
 
 LayoutDraft::LayoutDraft(QObject* parent) : QObject(parent) {
@@ -43,8 +31,7 @@ void LayoutDraft::usePreset(const QString& name) {
     if (!made || preset() == name) return;
     pushUndoStep(tr("preset changed"));
     const std::int64_t storage = storageGib() * gib;
-    keepDraftOptions(layout_, *made);
-    layout_ = std::move(*made);
+    layout_.azs = std::move(made->azs);
     for (api::AzLayout& az : layout_.azs)
         for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = storage;
     emit changed();
@@ -162,8 +149,7 @@ int LayoutDraft::azOf(int id) const {
 
 void LayoutDraft::undo() {
     if (undoHistory_.empty()) return;
-    keepDraftOptions(layout_, undoHistory_.back().layout);
-    layout_ = std::move(undoHistory_.back().layout);
+    layout_.azs = std::move(undoHistory_.back().azs);
     undoHistory_.pop_back();
     emit changed();
 }
@@ -186,7 +172,7 @@ QString LayoutDraft::bootstrap() const {
 }
 
 void LayoutDraft::pushUndoStep(const QString& step) {
-    undoHistory_.push_back({layout_, step});
+    undoHistory_.push_back({layout_.azs, step});
     if (undoHistory_.size() > max_undo_steps) undoHistory_.erase(undoHistory_.begin());
 }
 

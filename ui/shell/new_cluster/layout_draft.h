@@ -1,5 +1,5 @@
 #pragma once
-// A cluster layout that is being edited, with an undo history. UI thread.
+// A cluster layout that is being edited, with an undo history of its AZs and brokers. UI thread.
 
 #include "api/rows/layout.h"
 
@@ -20,22 +20,18 @@ public:
     void usePreset(const QString& preset);
     /// The preset that matches this layout, or an empty string.
     QString preset() const;
-    /// Not recorded in the undo history.
     void setName(const QString& name);
-    /// Sets N in the cluster's 127.N.0.0/16. Not recorded in the undo history.
+    /// Sets N in the cluster's 127.N.0.0/16.
     void setAddressRange(int range);
     /// Sets 1 to 3 AZs. Brokers of a removed AZ move to the last remaining one, and a new AZ gets one broker.
     void setAzCount(int count);
     void setStorageGib(int gib);
     int storageGib() const;
-    /// Selects TLS with SCRAM or client certificates instead of plaintext. Not recorded in the undo history.
+    /// Selects TLS with SCRAM or client certificates instead of plaintext.
     void setSecure(bool secure);
-    /// Not recorded in the undo history.
     void setSchemaRegistry(bool enabled) { layout_.schema_registry = enabled; }
-    /// Not recorded in the undo history.
     void setKafkaConnect(bool enabled) { layout_.connect_workers = enabled ? 1 : 0; }
     void setSql(bool enabled) { layout_.sql_servers = enabled ? 1 : 0; }
-    /// Not recorded in the undo history.
     void setTieredStorage(std::optional<api::RemoteStoreConfig> store);
     void setEnforceVolumeSize(bool enabled) { layout_.enforce_volume_size = enabled; }
 
@@ -62,7 +58,7 @@ signals:
 
 private:
     struct Step {
-        api::ClusterLayout layout;
+        std::vector<api::AzLayout> azs;
         QString step;
     };
     void pushUndoStep(const QString& step);
