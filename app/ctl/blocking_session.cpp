@@ -9,7 +9,6 @@
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
-#include "features/sql/api/sql_commands.h"
 #include "session/contexts/context_store.h"
 #include "session/external/external_session.h"
 #include "session/external/read_only_guard.h"
@@ -139,8 +138,7 @@ void BlockingSession::follow_read_only() {
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(base::ErrorCategory::unavailable, "The session is closed.");
-    const bool follows_safety =
-        command.is<api::ApplyResources>() || command.is<api::ExecuteSql>() || command.is<api::FetchSqlRows>();
+    const bool follows_safety = command.is<api::ApplyResources>() || is_interrupted_ != nullptr;
     if (follows_safety) follow_read_only();
     if (context_ && external::may_change_cluster(command)) {
         if (const auto writable = check_writable(*context_); !writable) return writable.error();

@@ -66,9 +66,10 @@ public:
     std::vector<api::Event> take_events(bool wait);
     /// Sleeps between polls in --follow mode.
     void pause();
-    /// Stops the session's writes and SQL servers if another program has made the saved context read-only.
+    /// Stops the session's writes and its servers if another program has made the saved context read-only.
     void follow_read_only();
     /// While `condition` is true, a request fails instead of waiting. Its command still runs.
+    /// Such a session is long-lived, so each of its requests also calls follow_read_only().
     void interrupt_when(std::function<bool()> condition) { is_interrupted_ = std::move(condition); }
 
 private:

@@ -16,14 +16,6 @@ inline constexpr Option timings_option{
     "--timings", "fast|kafka",
     "Use short heartbeats and timeouts (default), or Apache Kafka's defaults and a "
     "constant delay after failed logins"};
-inline constexpr Option schema_registry_option{"--schema-registry", "",
-                                               "Serve Confluent's Schema Registry API on port 8081"};
-inline constexpr Option connect_option{"--connect", "",
-                                       "Run a Kafka Connect worker, with its REST API on port 8083; install "
-                                       "it first with `plugin install connect`"};
-inline constexpr Option sql_option{"--sql", "",
-                                   "Run a streaming SQL server, with its REST API on port 8088; install it "
-                                   "first with `components install sql`"};
 inline constexpr Option tiered_storage_option{"--tiered-storage", "",
                                               "Enable tiered storage, which cannot be undone"};
 inline constexpr Option remote_store_option{

@@ -4,7 +4,14 @@
 
 #include "app/ctl/command.h"
 
+namespace api {
+struct ClusterLayout;
+struct ClusterResources;
+} // namespace api
+
 namespace ctl {
+
+class BlockingSession;
 
 /// The sections of the help.
 namespace section {
@@ -47,9 +54,7 @@ Commands cluster_commands();
 Commands default_port_commands();
 Commands completion_commands();
 Commands components_commands();
-Commands plugin_commands();
 Commands config_commands();
-Commands connector_commands();
 Commands consume_commands();
 Commands document_commands();
 Commands context_commands();
@@ -59,23 +64,16 @@ Commands cost_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();
-Commands function_commands();
 Commands group_commands();
 Commands group_reset_commands();
 Commands help_commands();
 Commands key_commands();
 Commands logs_commands();
-Commands mapping_commands();
-Commands firehose_commands();
 Commands metrics_commands();
 Commands node_commands();
 Commands produce_commands();
 Commands quota_commands();
 Commands run_commands();
-Commands schema_commands();
-Commands connect_worker_commands();
-Commands sql_commands();
-Commands sql_server_commands();
 Commands serve_commands();
 Commands tiered_storage_commands();
 Commands segments_commands();
@@ -83,6 +81,55 @@ Commands topic_commands();
 Commands transaction_commands();
 Commands user_commands();
 Commands workload_commands();
+
+/// An option of `context add` and `context set` that sets a client property.
+struct ContextOption : Option {
+    const char* property;
+    /// If set, the value is a user name. The property becomes USER:PASSWORD, and this prompts for the
+    /// password.
+    const char* password_prompt = nullptr;
+};
+
+/// Everything that one folder of features/ adds to the command line. Only `commands` is required.
+struct Feature {
+    std::vector<Commands (*)()> commands;
+    Commands (*listed_after)() = user_commands; ///< Their place in the help.
+    std::vector<ContextOption> context_options{};
+    /// Options of `serve` and `run`, and the function that applies them.
+    std::vector<Option> layout_options{};
+    void (*adapt_layout)(const Invocation&, api::ClusterLayout&) = nullptr;
+    /// Keys of the ready line, with the environment variables in which `run` passes them on.
+    std::vector<std::pair<const char*, const char*>> run_variables{};
+    /// Options of `apply` and `dump`, and a function that runs before both. `applied` is null for `dump`.
+    std::vector<Option> document_options{};
+    void (*prepare_session)(const Invocation&, BlockingSession&,
+                            const api::ClusterResources* applied) = nullptr;
+};
+
+Feature schema_registry_feature();
+Feature kafka_connect_feature();
+Feature sql_feature();
+Feature pipelines_feature();
+inline std::vector<Feature> all_features() {
+    return {schema_registry_feature(), kafka_connect_feature(), sql_feature(), pipelines_feature()};
+}
+
+/// Concatenates one list of every feature.
+template <class Item>
+std::vector<Item> from_features(std::vector<Item> Feature::* list) {
+    std::vector<Item> all;
+    for (const Feature& feature : all_features())
+        for (const Item& item : feature.*list) all.push_back(item);
+    return all;
+}
+
+/// Puts the features' options between a command's own.
+std::vector<Option> with_feature_options(std::vector<Option> first, auto Feature::* list,
+                                         const std::vector<Option>& last) {
+    for (const Option& option : from_features(list)) first.push_back(option);
+    first.insert(first.end(), last.begin(), last.end());
+    return first;
+}
 
 /// A command without a name, whose options are those that may precede any command.
 const Command& global_options();

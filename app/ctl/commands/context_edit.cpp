@@ -102,16 +102,14 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
             return context_edit_error(fmt::format("The value of {} on standard input is empty.", key));
         set_property(context, key, std::move(value));
     }
-    for (const auto& [option, service, key] :
-         {std::tuple("--schema-registry-username", "Schema registry", "schema.registry.basic.auth.user.info"),
-          {"--connect-username", "Kafka Connect", "connect.basic.auth.user.info"},
-          {"--ksql-username", "ksqlDB", "ksql.basic.auth.user.info"}}) {
-        const auto user = call.value(option);
-        if (!user) continue;
-        const std::string password = read_secret(fmt::format("{} password: ", service));
+    for (const ContextOption& option : from_features(&Feature::context_options)) {
+        const auto user = call.value(option.name);
+        if (!user || !option.password_prompt) continue;
+        const std::string password = read_secret(option.password_prompt);
         if (password.empty())
-            return context_edit_error(fmt::format("The password for {} on standard input is empty.", option));
-        set_property(context, key, *user + ':' + password);
+            return context_edit_error(
+                fmt::format("The password for {} on standard input is empty.", option.name));
+        set_property(context, option.property, *user + ':' + password);
     }
     return {};
 }
@@ -217,39 +215,22 @@ Commands context_edit_commands() {
     const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
     const Option production{"--production", "", "Require the typed name for every deletion and retention change"};
-    const Option registry{"--schema-registry-url", "URL", "Use this Confluent-compatible schema registry"};
-    const Option registry_user{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"};
-    const Option registry_ca{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"};
-    const Option glue{"--glue-registry", "NAME", "Use this registry of AWS Glue"};
-    const Option glue_region{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"};
-    const Option glue_endpoint{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"};
-    const Option connect{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"};
-    const Option connect_user{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"};
-    const Option connect_ca{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"};
-    const Option msk_connect{"--msk-connect", "REGION", "Show this cluster's connectors in MSK Connect"};
-    const Option msk_connect_endpoint{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"};
-    const Option ksql{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"};
-    const Option ksql_user{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"};
-    const Option ksql_ca{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"};
-    const Option sql_servers{"--sql-servers", "N", "Run N SQL servers on this machine while the window or `sql` uses the context"};
-    const Option sql_id{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"};
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
-         {servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production,
-          registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
-          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint, ksql, ksql_user, ksql_ca, sql_servers, sql_id,
-          {"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
-          {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}},
+         with_feature_options({servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production},
+          &Feature::context_options,
+          {{"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
+          {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}}),
          "The context is read-only unless you pass --read-write. Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
          "  ripariumctl context add prod -b kafka.example.com:9093 --command-config client.properties --production\n"
          "  ripariumctl context add staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X sasl.mechanism=SCRAM-SHA-512 --username alice\n"
          "  ripariumctl context add orders --msk-cluster orders --profile dev"},
         {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
-         {servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
-          username, password, secret, socks_proxy_option, prometheus, registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
-          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint, ksql, ksql_user, ksql_ca, sql_servers, sql_id,
-          read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
-          {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}},
+         with_feature_options({servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
+          username, password, secret, socks_proxy_option, prometheus},
+          &Feature::context_options,
+          {read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
+          {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}}),
          "--command-config replaces all client properties. An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, --connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n  ripariumctl context set staging --read-write"},
         {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
          "  ripariumctl context rm staging"},

@@ -8,7 +8,6 @@
 #include "app/ctl/document_schema.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
-#include "features/sql/api/sql_commands.h"
 #include "session/local/control/control_socket.h"
 
 #include <algorithm>
@@ -145,12 +144,6 @@ bool confirm_plan(const Invocation& call, const ChangeList& changes) {
                    topics);
 }
 
-/// A plan or a dump never starts a context's SQL server, but this command does. They report its failure.
-void start_context_sql(const Invocation& call, BlockingSession& session) {
-    if (const auto selection = select_cluster(call); selection && selection->context)
-        (void)session.request<api::SqlCatalogResponse>(api::DescribeSqlCatalog{});
-}
-
 int apply_document(const Invocation& call) {
     const auto file = call.value("--file");
     if (!file) return usage_error("apply requires --file FILE.");
@@ -161,8 +154,8 @@ int apply_document(const Invocation& call) {
                      "takes effect when the cluster starts from this file.\n";
     BlockingSession session(call);
     const bool prune = call.has("--prune");
-    if ((prune || document->resources.sql) && (!call.has("--dry-run") || call.has("--start-sql")))
-        start_context_sql(call, session);
+    for (const Feature& feature : all_features())
+        if (feature.prepare_session) feature.prepare_session(call, session, &document->resources);
     auto plan = session.send_request<api::PlanResponse>(api::PlanResources{document->resources, prune});
     if (!plan) return session.exit_code();
     if (!call.wants_json() && !write_stdout(plan_text(plan->changes))) return exit_failed;
@@ -194,7 +187,8 @@ void print_dump_warnings(const std::vector<std::string>& warnings, std::string_v
 
 int dump_document(const Invocation& call) {
     BlockingSession session(call);
-    if (call.has("--start-sql")) start_context_sql(call, session);
+    for (const Feature& feature : all_features())
+        if (feature.prepare_session) feature.prepare_session(call, session, nullptr);
     const auto dump = session.send_request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return session.exit_code();
     const auto selection = select_cluster(call);
@@ -300,16 +294,15 @@ int print_document_schema(const Invocation&) {
 
 // clang-format off
 Commands document_commands() {
-    const Option start_sql_option{"--start-sql", "", "Start the context's SQL server to read its statements, which also runs its queries"};
     return {
         {section::documents, "apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers, apply_document,
-         {{"--file", "FILE", "The cluster file, in JSON or YAML"},
+         with_feature_options({{"--file", "FILE", "The cluster file, in JSON or YAML"},
           {"--dry-run", "", "Show the plan, and change nothing"},
-          {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"},
-          start_sql_option, output_option, yes_option},
+          {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"}},
+          &Feature::document_options, {output_option, yes_option}),
          "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
         {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file", Target::brokers, dump_document,
-         {{"--output", "yaml|json", "Output format (default: yaml)"}, start_sql_option},
+         with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}}, &Feature::document_options, {}),
          "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
          {output_option},

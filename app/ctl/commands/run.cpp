@@ -43,10 +43,6 @@ constexpr int exit_cannot_execute = 126, not_found = 127, signal_exit_base = 128
 /// Signals forwarded to the command. The terminal sends stop and continue signals to both processes.
 constexpr std::array forwarded_signals{SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2};
 
-/// The members of the ready line that the command gets as environment variables.
-constexpr std::pair<const char*, const char*> service_variables[] = {
-    {"schema_registry", "SCHEMA_REGISTRY_URL"}, {"connect", "KAFKA_CONNECT_URL"}, {"sql", "KSQL_URL"}};
-
 /// Returns true if the parent set the signal to be ignored (nohup, or a script's background job).
 bool is_ignored(int signal) {
     struct sigaction now{};
@@ -265,7 +261,7 @@ public:
         ::unsetenv(context_variable);
         ::setenv(bootstrap_variable, text("bootstrap").c_str(), 1);
         ::setenv(data_dir_variable, text("data_dir").c_str(), 1);
-        for (const auto& [key, variable] : service_variables) {
+        for (const auto& [key, variable] : from_features(&Feature::run_variables)) {
             ::unsetenv(variable); // It belongs to another cluster.
             if (info.contains(key)) ::setenv(variable, text(key).c_str(), 1);
         }
@@ -375,12 +371,12 @@ int run(const Invocation& call) {
 Commands run_commands() {
     return {
         {section::clusters, "run", "[-- COMMAND...]", "Run a command against a temporary cluster", Target::no_cluster, run,
-         {{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs (default: ha)"},
+         with_feature_options({{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs (default: ha)"},
           {"--file", "FILE", "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
-          {"--topic", "NAME:PARTITIONS", "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true},
-          schema_registry_option, connect_option, sql_option, listeners_option, inter_broker_option, reach_option, broker_config_option, timings_option, threads_option,
+          {"--topic", "NAME:PARTITIONS", "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true}},
+          &Feature::layout_options, {listeners_option, inter_broker_option, reach_option, broker_config_option, timings_option, threads_option,
           tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
-          {"--log-level", log_levels, "Log level for standard error (default: error)"}},
+          {"--log-level", log_levels, "Log level for standard error (default: error)"}}),
          "COMMAND receives the broker addresses in KAFKA_BOOTSTRAP_SERVERS and the data folder in RIPARIUM_DATA_DIR. ripariumctl reads both variables. With --schema-registry, SCHEMA_REGISTRY_URL is set too; with --connect, KAFKA_CONNECT_URL; and with --sql, KSQL_URL. `run` exits with COMMAND's exit code, with 128 plus the signal number if COMMAND was killed, or with 127 if it was not found. The cluster is deleted afterwards. Any number of runs can proceed in parallel.\nWith --listeners, RIPARIUM_CLIENTS names a folder of client configurations, such as scram/client.properties or mtls/kcat.conf, for the user app and the certificate CN=app.\nWithout COMMAND, `run` prints the addresses as one line of JSON and keeps the cluster until standard input closes. Use this to give each test a cluster that cannot outlive it.\n  ripariumctl run --topic orders:6 -- pytest\n  ripariumctl run -- sh -c 'ripariumctl az cut b && ./test-failover'"},
     };
 }

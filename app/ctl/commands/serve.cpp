@@ -173,13 +173,13 @@ Commands serve_commands() {
                                    "Encrypt data at rest with the master key in this file (created if missing)"};
     return {
         {section::clusters, "serve", "[FILE]", "Run a cluster in the foreground", Target::no_cluster, serve,
-         {{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
+         with_feature_options({{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
           {"--data-dir", "DIR", "Persist the cluster's data, configs, brokers and addresses in DIR. Without FILE or --preset, restart the cluster stored there"},
           {"--metrics", "", "Open Prometheus ports 11001 and 11002 on every broker for this run; `metrics open` makes it permanent"},
-          {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"},
-          schema_registry_option, connect_option, sql_option, listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
+          {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"}},
+          &Feature::layout_options, {listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
           tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
-          {"--log-level", log_levels, "Log level for standard error (default: info)"}},
+          {"--log-level", log_levels, "Log level for standard error (default: info)"}}),
          "FILE is a cluster file in JSON or YAML. Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
     };
 }
@@ -204,10 +204,8 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
     ServeOptions serve_options;
     serve_options.layout = std::move(layout);
     serve_options.level = level;
-    serve_options.layout.schema_registry |= call.has("--schema-registry");
-    if (call.has("--connect"))
-        serve_options.layout.connect_workers = std::max(1, serve_options.layout.connect_workers);
-    if (call.has("--sql")) serve_options.layout.sql_servers = std::max(1, serve_options.layout.sql_servers);
+    for (const Feature& feature : all_features())
+        if (feature.adapt_layout) feature.adapt_layout(call, serve_options.layout);
     if (const auto text = call.value("--threads")) {
         const auto loops = parse_thread_count(*text);
         if (!loops) return Error(ErrorCategory::invalid_argument, "--threads must be a number from 1 to 64.");

@@ -99,6 +99,15 @@ Commands function_commands() {
          "  ripariumctl function remove orders"},
     };
 }
+
+Commands mapping_commands();
+Commands firehose_commands();
+
+Feature pipelines_feature() {
+    return {
+        .commands = {function_commands, mapping_commands, firehose_commands},
+        .listed_after = capture_commands};
+}
 // clang-format on
 
 } // namespace ctl

@@ -1,5 +1,6 @@
 // ripariumctl sql enable, disable, servers and logs: the SQL servers of a local cluster.
 
+#include "api/commands/resource_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -92,6 +93,16 @@ int sql_logs(const Invocation& call) {
     return print(text);
 }
 
+/// A plan or a dump never starts a context's SQL server, but this command does. They report its failure.
+void start_context_sql(const Invocation& call, BlockingSession& session,
+                       const api::ClusterResources* applied) {
+    const bool is_needed = !applied || applied->sql || call.has("--prune");
+    const bool is_allowed = call.has("--start-sql") || (applied && !call.has("--dry-run"));
+    if (const auto selection = select_cluster(call);
+        is_needed && is_allowed && selection && selection->context)
+        (void)session.request<api::SqlCatalogResponse>(api::DescribeSqlCatalog{});
+}
+
 } // namespace
 
 // clang-format off
@@ -108,6 +119,26 @@ Commands sql_server_commands() {
          {{"--tail", "N", "Print the last N lines of each server (default: 100)"}},
          "Passwords are masked.\n  ripariumctl sql logs --tail 20"},
     };
+}
+
+Commands sql_commands();
+
+Feature sql_feature() {
+    return {
+        .commands = {sql_commands, sql_server_commands},
+        .context_options = {
+            {{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"}, "ksql.url"},
+            {{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"}, "ksql.basic.auth.user.info", "ksqlDB password: "},
+            {{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"}, "ksql.ssl.ca.location"},
+            {{"--sql-servers", "N", "Run N SQL servers on this machine while the window or `sql` uses the context"}, "sql.servers"},
+            {{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"}, "sql.service.id"}},
+        .layout_options = {{"--sql", "", "Run a streaming SQL server, with its REST API on port 8088; install it first with `components install sql`"}},
+        .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
+            if (call.has("--sql")) layout.sql_servers = std::max(1, layout.sql_servers);
+        },
+        .run_variables = {{"sql", "KSQL_URL"}},
+        .document_options = {{"--start-sql", "", "Start the context's SQL server to read its statements, which also runs its queries"}},
+        .prepare_session = start_context_sql};
 }
 // clang-format on
 
