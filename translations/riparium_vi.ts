@@ -4577,6 +4577,38 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Show connectors</source>
         <translation>Xem connector</translation>
     </message>
+    <message>
+        <source>Connect URL</source>
+        <translation>URL của Connect</translation>
+    </message>
+    <message>
+        <source>Connect credentials</source>
+        <translation>Đăng nhập Connect</translation>
+    </message>
+    <message>
+        <source>Connect CA</source>
+        <translation>CA của Connect</translation>
+    </message>
+    <message>
+        <source>Enter the Connect URL with http:// or https://, and without credentials.</source>
+        <translation>Hãy nhập URL của Connect với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Connect endpoint</source>
+        <translation>Endpoint của Connect</translation>
+    </message>
+    <message>
+        <source>Enter the Region of MSK Connect.</source>
+        <translation>Hãy nhập Region của MSK Connect.</translation>
+    </message>
+    <message>
+        <source>Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page.</source>
+        <translation>Chạy một worker trên cổng 8083. Cần Java 17 trở lên và tải về ở trang Connector.</translation>
+    </message>
     <message numerus="yes">
         <source>%n failing connector(s)</source>
         <translation>
@@ -5165,30 +5197,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Mật khẩu của khóa</translation>
     </message>
     <message>
-        <source>Run on this machine</source>
-        <translation>Chạy trên máy này</translation>
-    </message>
-    <message>
-        <source>ksqlDB URL</source>
-        <translation>URL của ksqlDB</translation>
-    </message>
-    <message>
-        <source>ksqlDB credentials</source>
-        <translation>Xác thực ksqlDB</translation>
-    </message>
-    <message>
-        <source>ksqlDB CA</source>
-        <translation>CA của ksqlDB</translation>
-    </message>
-    <message>
-        <source>SQL servers</source>
-        <translation>Số máy chủ SQL</translation>
-    </message>
-    <message>
-        <source>Service ID</source>
-        <translation>ID dịch vụ</translation>
-    </message>
-    <message>
         <source>SOCKS5 proxy</source>
         <translation>Proxy SOCKS5</translation>
     </message>
@@ -5237,52 +5245,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Được giữ lại nhưng không hiển thị vì là bí mật: %1</translation>
     </message>
     <message>
-        <source>Confluent-compatible</source>
-        <translation>Tương thích Confluent</translation>
-    </message>
-    <message>
-        <source>Registry URL</source>
-        <translation>URL của registry</translation>
-    </message>
-    <message>
-        <source>Registry credentials</source>
-        <translation>Đăng nhập registry</translation>
-    </message>
-    <message>
         <source>Optional: user:password</source>
         <translation>Tùy chọn: user:password</translation>
-    </message>
-    <message>
-        <source>Registry CA</source>
-        <translation>CA của registry</translation>
-    </message>
-    <message>
-        <source>Registry name</source>
-        <translation>Tên registry</translation>
-    </message>
-    <message>
-        <source>Region</source>
-        <translation>Region</translation>
-    </message>
-    <message>
-        <source>Glue endpoint</source>
-        <translation>Endpoint của Glue</translation>
-    </message>
-    <message>
-        <source>Connect URL</source>
-        <translation>URL của Connect</translation>
-    </message>
-    <message>
-        <source>Connect credentials</source>
-        <translation>Đăng nhập Connect</translation>
-    </message>
-    <message>
-        <source>Connect CA</source>
-        <translation>CA của Connect</translation>
-    </message>
-    <message>
-        <source>Connect endpoint</source>
-        <translation>Endpoint của Connect</translation>
     </message>
 </context>
 <context>
@@ -5322,30 +5286,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Choose the file with the client certificate.</source>
         <translation>Hãy chọn tệp chứa chứng chỉ máy khách.</translation>
-    </message>
-    <message>
-        <source>Enter the name of the Glue registry.</source>
-        <translation>Hãy nhập tên registry của Glue.</translation>
-    </message>
-    <message>
-        <source>Enter the registry&apos;s URL with http:// or https://, and without credentials.</source>
-        <translation>Hãy nhập URL của registry với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
-    </message>
-    <message>
-        <source>Enter the Connect URL with http:// or https://, and without credentials.</source>
-        <translation>Hãy nhập URL của Connect với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
-    </message>
-    <message>
-        <source>Enter the ksqlDB URL with http:// or https://, and without credentials.</source>
-        <translation>Nhập URL của ksqlDB với http:// hoặc https://, không kèm thông tin xác thực.</translation>
-    </message>
-    <message>
-        <source>Enter the number of SQL servers, at most 10.</source>
-        <translation>Nhập số máy chủ SQL, tối đa 10.</translation>
-    </message>
-    <message>
-        <source>Enter the Region of MSK Connect.</source>
-        <translation>Hãy nhập Region của MSK Connect.</translation>
     </message>
 </context>
 <context>
@@ -11459,14 +11399,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Lưu trữ mỗi broker</translation>
     </message>
     <message>
-        <source>Enable SQL</source>
-        <translation>Bật SQL</translation>
-    </message>
-    <message>
-        <source>Runs a SQL server on port 8088. It needs Java 17 or later, and a download from the SQL page.</source>
-        <translation>Chạy một máy chủ SQL trên cổng 8088. Cần Java 17 trở lên và tải về ở trang SQL.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Hủy</translation>
     </message>
@@ -11533,22 +11465,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Data is stored in Kafka&apos;s log format in %1.</source>
         <translation>Dữ liệu được lưu theo định dạng log của Kafka trong %1.</translation>
-    </message>
-    <message>
-        <source>Enable Schema Registry</source>
-        <translation>Bật Schema Registry</translation>
-    </message>
-    <message>
-        <source>Serves Confluent&apos;s API on port 8081. You can change this later on the Schemas page.</source>
-        <translation>Cung cấp API của Confluent trên cổng 8081. Bạn có thể đổi sau ở trang Schema.</translation>
-    </message>
-    <message>
-        <source>Enable Kafka Connect</source>
-        <translation>Bật Kafka Connect</translation>
-    </message>
-    <message>
-        <source>Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page.</source>
-        <translation>Chạy một worker trên cổng 8083. Cần Java 17 trở lên và tải về ở trang Connector.</translation>
     </message>
     <message>
         <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
@@ -16822,6 +16738,46 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Schema</translation>
     </message>
     <message>
+        <source>Confluent-compatible</source>
+        <translation>Tương thích Confluent</translation>
+    </message>
+    <message>
+        <source>Registry URL</source>
+        <translation>URL của registry</translation>
+    </message>
+    <message>
+        <source>Registry credentials</source>
+        <translation>Đăng nhập registry</translation>
+    </message>
+    <message>
+        <source>Registry CA</source>
+        <translation>CA của registry</translation>
+    </message>
+    <message>
+        <source>Enter the registry&apos;s URL with http:// or https://, and without credentials.</source>
+        <translation>Hãy nhập URL của registry với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Registry name</source>
+        <translation>Tên registry</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Glue endpoint</source>
+        <translation>Endpoint của Glue</translation>
+    </message>
+    <message>
+        <source>Enter the name of the Glue registry.</source>
+        <translation>Hãy nhập tên registry của Glue.</translation>
+    </message>
+    <message>
+        <source>Serves Confluent&apos;s API on port 8081. You can change this later on the Schemas page.</source>
+        <translation>Cung cấp API của Confluent trên cổng 8081. Bạn có thể đổi sau ở trang Schema.</translation>
+    </message>
+    <message>
         <source>Register schema…</source>
         <translation>Đăng ký schema…</translation>
     </message>
@@ -18191,6 +18147,42 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Open the SQL page</source>
         <translation>Mở trang SQL</translation>
+    </message>
+    <message>
+        <source>ksqlDB URL</source>
+        <translation>URL của ksqlDB</translation>
+    </message>
+    <message>
+        <source>ksqlDB credentials</source>
+        <translation>Xác thực ksqlDB</translation>
+    </message>
+    <message>
+        <source>ksqlDB CA</source>
+        <translation>CA của ksqlDB</translation>
+    </message>
+    <message>
+        <source>Enter the ksqlDB URL with http:// or https://, and without credentials.</source>
+        <translation>Nhập URL của ksqlDB với http:// hoặc https://, không kèm thông tin xác thực.</translation>
+    </message>
+    <message>
+        <source>Run on this machine</source>
+        <translation>Chạy trên máy này</translation>
+    </message>
+    <message>
+        <source>SQL servers</source>
+        <translation>Số máy chủ SQL</translation>
+    </message>
+    <message>
+        <source>Service ID</source>
+        <translation>ID dịch vụ</translation>
+    </message>
+    <message>
+        <source>Enter the number of SQL servers, at most 10.</source>
+        <translation>Nhập số máy chủ SQL, tối đa 10.</translation>
+    </message>
+    <message>
+        <source>Runs a SQL server on port 8088. It needs Java 17 or later, and a download from the SQL page.</source>
+        <translation>Chạy một máy chủ SQL trên cổng 8088. Cần Java 17 trở lên và tải về ở trang SQL.</translation>
     </message>
     <message>
         <source>Failing SQL queries: %1</source>

@@ -53,4 +53,8 @@ void addStandardPanes(PaneRegistry& registry) {
     addComponentPanes(registry);
 }
 
+std::vector<ServiceSettings> standardServices() {
+    return {schemaRegistrySettings(), kafkaConnectSettings(), sqlSettings()};
+}
+
 } // namespace ui

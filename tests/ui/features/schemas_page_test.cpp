@@ -11,6 +11,7 @@
 #include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/faults/problems_dock.h"
+#include "ui/features/schemas/schema_panes.h"
 #include "ui/features/schemas/schema_text.h"
 #include "ui/features/schemas/schema_topics_tab.h"
 #include "ui/features/tables.h"
@@ -213,8 +214,8 @@ private slots:
                              .secret_keys = {"schema.registry.basic.auth.user.info"}};
         ui::ContextForm form = ui::formOf(context);
         QVERIFY(form.extra.empty() && ui::contextOf(form, context) == context);
-        form.registry = ui::RegistryKind::glue;
-        form.values[ui::ContextField::glueRegistry] = u"shop"_s;
+        form.providers = {ui::schemaRegistrySettings().providers.back()};
+        form.values[{"glue.registry.name"}] = u"shop"_s;
         context = ui::contextOf(form, context);
         QVERIFY(context.secret_keys.empty());
         QVERIFY(context.properties == (api::ClientProperties{{"glue.registry.name", "shop"}}));

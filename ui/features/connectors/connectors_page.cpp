@@ -191,4 +191,40 @@ void ConnectorsPage::refresh() {
     enableUnless(create_, connectorCreateDisabledReason(cluster_));
 }
 
+ServiceSettings kafkaConnectSettings() {
+    const ServiceProvider rest{
+        .title = u"REST API"_s,
+        .fields = {{{"connect.url"},
+                    ConnectorsPage::tr("Connect URL"),
+                    "contextConnectUrl",
+                    u"https://connect.example.com:8083"_s},
+                   {{"connect.basic.auth.user.info"},
+                    ConnectorsPage::tr("Connect credentials"),
+                    "contextConnectUserInfo"},
+                   {{"connect.ssl.ca.location"},
+                    ConnectorsPage::tr("Connect CA"),
+                    "contextConnectTruststore"}},
+        .problem =
+            ConnectorsPage::tr("Enter the Connect URL with http:// or https://, and without credentials.")};
+    const ServiceProvider msk{.title = u"MSK Connect"_s,
+                              .fields = {{{"msk.connect.region"},
+                                          ConnectorsPage::tr("Region"),
+                                          "contextMskConnectRegion",
+                                          u"eu-west-1"_s},
+                                         {{"msk.connect.endpoint"},
+                                          ConnectorsPage::tr("Connect endpoint"),
+                                          "contextMskConnectEndpoint"}},
+                              .problem = ConnectorsPage::tr("Enter the Region of MSK Connect."),
+                              .pattern = ".",
+                              .usesAws = true};
+    return {
+        .title = u"Kafka Connect"_s,
+        .objectName = "contextConnect",
+        .providers = {rest, msk},
+        .layoutSwitch = {ConnectorsPage::tr("Enable Kafka Connect"), "kafkaConnect",
+                         ConnectorsPage::tr("Runs a worker on port 8083. It needs Java 17 or later, and a "
+                                            "download from the Connectors page."),
+                         [](api::ClusterLayout& layout, bool on) { layout.connect_workers = on ? 1 : 0; }}};
+}
+
 } // namespace ui

@@ -4,6 +4,7 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/pane_registry.h"
+#include "ui/core/panes/service_settings.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -17,6 +18,7 @@ class ConnectorsTab;
 class CopyField;
 
 void addConnectorPanes(PaneRegistry& registry);
+ServiceSettings kafkaConnectSettings();
 
 class ConnectorsPage : public Page {
     Q_OBJECT

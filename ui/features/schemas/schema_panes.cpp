@@ -74,4 +74,40 @@ void addSchemaPanes(PaneRegistry& registry) {
     registry.add(std::move(toggle));
 }
 
+ServiceSettings schemaRegistrySettings() {
+    const ServiceProvider confluent{
+        .title = SchemasPage::tr("Confluent-compatible"),
+        .fields = {{{"schema.registry.url"},
+                    SchemasPage::tr("Registry URL"),
+                    "contextRegistryUrl",
+                    u"https://registry.example.com:8081"_s},
+                   {{"schema.registry.basic.auth.user.info", "basic.auth.user.info"},
+                    SchemasPage::tr("Registry credentials"),
+                    "contextRegistryUserInfo"},
+                   {{"schema.registry.ssl.ca.location"},
+                    SchemasPage::tr("Registry CA"),
+                    "contextRegistryTruststore"}},
+        .problem =
+            SchemasPage::tr("Enter the registry's URL with http:// or https://, and without credentials.")};
+    const ServiceProvider glue{
+        .title = u"AWS Glue"_s,
+        .fields = {{{"glue.registry.name"},
+                    SchemasPage::tr("Registry name"),
+                    "contextGlueRegistry",
+                    u"default-registry"_s},
+                   {{"glue.region"}, SchemasPage::tr("Region"), "contextGlueRegion", u"eu-west-1"_s},
+                   {{"glue.endpoint"}, SchemasPage::tr("Glue endpoint"), "contextGlueEndpoint"}},
+        .problem = SchemasPage::tr("Enter the name of the Glue registry."),
+        .pattern = ".",
+        .usesAws = true};
+    return {.title = u"Schema Registry"_s,
+            .objectName = "contextRegistry",
+            .providers = {confluent, glue},
+            .layoutSwitch = {
+                SchemasPage::tr("Enable Schema Registry"), "schemaRegistry",
+                SchemasPage::tr(
+                    "Serves Confluent's API on port 8081. You can change this later on the Schemas page."),
+                [](api::ClusterLayout& layout, bool on) { layout.schema_registry = on; }}};
+}
+
 } // namespace ui

@@ -217,4 +217,30 @@ void SqlPage::install() {
     });
 }
 
+ServiceSettings sqlSettings() {
+    const ServiceProvider ksqldb{
+        .title = u"ksqlDB"_s,
+        .fields = {{{"ksql.url"},
+                    SqlPage::tr("ksqlDB URL"),
+                    "contextKsqlUrl",
+                    u"https://ksqldb.example.com:8088"_s},
+                   {{"ksql.basic.auth.user.info"}, SqlPage::tr("ksqlDB credentials"), "contextKsqlUserInfo"},
+                   {{"ksql.ssl.ca.location"}, SqlPage::tr("ksqlDB CA"), "contextKsqlTruststore"}},
+        .problem = SqlPage::tr("Enter the ksqlDB URL with http:// or https://, and without credentials.")};
+    const ServiceProvider managed{
+        .title = SqlPage::tr("Run on this machine"),
+        .fields = {{{"sql.servers"}, SqlPage::tr("SQL servers"), "contextSqlServers", u"1"_s},
+                   {{"sql.service.id"}, SqlPage::tr("Service ID"), "contextSqlServiceId"}},
+        .problem = SqlPage::tr("Enter the number of SQL servers, at most 10."),
+        .pattern = "^([0-9]|10)$",
+        .initialValue = u"1"_s};
+    return {.title = u"SQL"_s,
+            .objectName = "contextSql",
+            .providers = {ksqldb, managed},
+            .layoutSwitch = {SqlPage::tr("Enable SQL"), "streamingSql",
+                             SqlPage::tr("Runs a SQL server on port 8088. It needs Java 17 or later, and a "
+                                         "download from the SQL page."),
+                             [](api::ClusterLayout& layout, bool on) { layout.sql_servers = on ? 1 : 0; }}};
+}
+
 } // namespace ui

@@ -5,6 +5,7 @@
 #include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/pane_registry.h"
+#include "ui/core/panes/service_settings.h"
 
 #include <QCheckBox>
 #include <QProgressBar>
@@ -18,6 +19,7 @@ class EmptyState;
 class SqlWorkspace;
 
 void addSqlPanes(PaneRegistry& registry);
+ServiceSettings sqlSettings();
 
 class SqlPage : public Page {
     Q_OBJECT

@@ -29,9 +29,7 @@ public:
     int storageGib() const;
     /// Selects TLS with SCRAM or client certificates instead of plaintext.
     void setSecure(bool secure);
-    void setSchemaRegistry(bool enabled) { layout_.schema_registry = enabled; }
-    void setKafkaConnect(bool enabled) { layout_.connect_workers = enabled ? 1 : 0; }
-    void setSql(bool enabled) { layout_.sql_servers = enabled ? 1 : 0; }
+    void setService(void (*set)(api::ClusterLayout&, bool), bool enabled) { set(layout_, enabled); }
     void setTieredStorage(std::optional<api::RemoteStoreConfig> store);
     void setEnforceVolumeSize(bool enabled) { layout_.enforce_volume_size = enabled; }
 

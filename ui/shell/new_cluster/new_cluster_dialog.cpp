@@ -7,6 +7,7 @@
 #include "ui/shell/new_cluster/draft_canvas.h"
 #include "ui/shell/new_cluster/layout_panels.h"
 #include "ui/shell/open_clusters.h"
+#include "ui/shell/standard_panes.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -206,28 +207,18 @@ QWidget* NewClusterDialog::buildOptions() {
     requireTlsCheckBox_->setToolTip(
         tr("You can change listeners, users and ACLs later on the Security page."));
     connect(requireTlsCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setSecure);
-    auto* registry = new QCheckBox(tr("Enable Schema Registry"), options);
-    registry->setObjectName(u"schemaRegistry"_s);
-    registry->setToolTip(
-        tr("Serves Confluent's API on port 8081. You can change this later on the Schemas page."));
-    connect(registry, &QCheckBox::toggled, &draft_, &LayoutDraft::setSchemaRegistry);
-    auto* workers = new QCheckBox(tr("Enable Kafka Connect"), options);
-    workers->setObjectName(u"kafkaConnect"_s);
-    workers->setToolTip(tr(
-        "Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page."));
-    connect(workers, &QCheckBox::toggled, &draft_, &LayoutDraft::setKafkaConnect);
-    auto* sql = new QCheckBox(tr("Enable SQL"), options);
-    sql->setObjectName(u"streamingSql"_s);
-    sql->setToolTip(
-        tr("Runs a SQL server on port 8088. It needs Java 17 or later, and a download from the SQL page."));
-    connect(sql, &QCheckBox::toggled, &draft_, &LayoutDraft::setSql);
     auto* row = new QHBoxLayout(options);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(24);
     row->addWidget(requireTlsCheckBox_);
-    row->addWidget(registry);
-    row->addWidget(workers);
-    row->addWidget(sql);
+    for (const ServiceSettings& service : standardServices()) {
+        auto* box = new QCheckBox(service.layoutSwitch.label, options);
+        box->setObjectName(QLatin1StringView(service.layoutSwitch.objectName));
+        box->setToolTip(service.layoutSwitch.toolTip);
+        connect(box, &QCheckBox::toggled, this,
+                [this, set = service.layoutSwitch.set](bool on) { draft_.setService(set, on); });
+        row->addWidget(box);
+    }
     row->addStretch(1);
     return options;
 }
