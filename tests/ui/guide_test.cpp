@@ -65,7 +65,7 @@ private slots:
 
     void the_topics_of_dialogs_exist() {
         for (const QString& name : {u"external-clusters"_s, u"cluster-documents"_s, u"migration"_s})
-            QVERIFY2(sectionsAt(*ui::helpTopic(name, QWidget())) == 1, qPrintable(name));
+            QVERIFY2(sectionsAt(ui::helpTopic(name)) == 1, qPrintable(name));
     }
 
     void the_index_lists_every_file() {

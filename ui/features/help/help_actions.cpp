@@ -33,7 +33,7 @@ GuideLink paneHelp(const PaneInfo* pane, const QWidget& window) {
     return resolveGuideLink(guideIndex().file, QLatin1StringView(pane->help));
 }
 
-std::optional<GuideLink> helpTopic(const QString& name, const QWidget&) {
+GuideLink helpTopic(const QString& name) {
     return resolveGuideLink(guideIndex().file, name + u".md"_s);
 }
 

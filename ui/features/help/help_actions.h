@@ -13,7 +13,7 @@ namespace ui {
 /// section of its own. Returns the index if `pane` is null.
 GuideLink paneHelp(const PaneInfo* pane, const QWidget& window);
 /// Returns the guide's file `name`.md, for a dialog.
-std::optional<GuideLink> helpTopic(const QString& name, const QWidget& dialog);
+GuideLink helpTopic(const QString& name);
 
 /// `focusedPane` returns the id of the page or bottom panel tab that F1 explains. `registry` must not move.
 void addGuideActions(PaneRegistry& registry, const std::function<QString()>& focusedPane);

@@ -62,9 +62,7 @@ QPushButton* makeDialogButton(const QString& text, const char* name, QWidget* di
 
 QDialogButtonBox* addDialogButtons(QDialog* dialog, const QString& dismissText, const QString& helpId) {
     // The guide is a child of the dialog, because a modal dialog blocks every other window.
-    const auto showHelp = [dialog, helpId] {
-        GuideWindow::showFor(dialog, helpTopic(helpId, *dialog).value_or(guideIndex()));
-    };
+    const auto showHelp = [dialog, helpId] { GuideWindow::showFor(dialog, helpTopic(helpId)); };
     QObject::connect(new QShortcut(Qt::Key_F1, dialog), &QShortcut::activated, dialog, showHelp);
     auto* box = new QDialogButtonBox(dialog);
     box->addButton(makeDialogButton(DialogParts::tr("Help"), "help", dialog, showHelp),
