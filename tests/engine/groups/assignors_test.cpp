@@ -111,6 +111,37 @@ private slots:
             }
         }
     }
+    void uniform_drops_partitions_that_do_not_exist() {
+        Subscriber member = subscriber("a", {1});
+        member.before[numbered(1)] = {0, 1, 2};
+        QCOMPARE(count_of(assign_uniform({member}, {{numbered(1), 2}}).at("a")), 2U);
+    }
+    void simple_shares_no_more_than_needed_and_keeps_its_own_assignment() {
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+            base::Rng rng(seed);
+            const std::size_t parts = 1 + rng.below(5), count = 1 + rng.below(7);
+            Partitions all;
+            std::vector<Subscriber> members;
+            for (std::size_t i = 0; i < count; ++i) members.push_back(subscriber(std::to_string(i), {0, 1}));
+            for (int i = 0; i < static_cast<int>(parts); ++i) {
+                all[numbered(i % 2)].insert(i);
+                for (Subscriber& member : members)
+                    if (rng.chance(1, 2)) member.before[numbered(i % 2)].insert(i);
+            }
+            const Assignment assignment = assign_simple(members, all);
+            const std::size_t max_readers = (count + parts - 1) / parts;
+            std::map<std::int32_t, std::size_t> readers;
+            for (Subscriber& member : members) {
+                member.before = assignment.at(member.id);
+                QVERIFY(!member.before.empty());
+                QVERIFY(count_of(member.before) <= (max_readers * parts + count - 1) / count);
+                for (const auto& [topic, indexes] : member.before)
+                    for (const std::int32_t index : indexes) QVERIFY(++readers[index] <= max_readers);
+            }
+            QCOMPARE(readers.size(), parts);
+            QCOMPARE(moved(members, assign_simple(members, all)), 0U);
+        }
+    }
 };
 
 RIPARIUM_TEST(AssignorsTest)

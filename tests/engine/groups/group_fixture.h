@@ -4,6 +4,8 @@
 
 #include "engine/groups/consumer_client.h"
 #include "engine/groups/fake_topics.h"
+#include "engine/groups/request_params.h"
+#include "engine/groups/response_error.h"
 #include "kafka/groups/coordinator.h"
 
 #include <QTest>
@@ -18,30 +20,6 @@ namespace test_support {
 
 using std::chrono::milliseconds;
 using std::chrono::seconds;
-
-/// Parameters of a JoinGroup request.
-struct JoinParams {
-    std::string member;
-    std::optional<std::string> instance;
-    std::vector<std::string> protocols{"range"};
-    std::string client = "app";
-    std::int16_t version = 9;
-    std::int32_t session_ms = 10'000;
-    std::int32_t rebalance_ms = 30'000;
-    std::string metadata = "m";
-    std::string group = "orders";
-    std::optional<std::string> reason;
-};
-/// Parameters of an OffsetCommit request for one partition.
-struct CommitParams {
-    std::string member;
-    std::int32_t generation = -1;
-    std::string topic = "t";
-    std::int32_t partition = 0;
-    std::string metadata;
-    std::string group = "orders";
-    std::optional<groups::Producer> transaction;
-};
 
 class GroupFixture {
 public:
@@ -106,6 +84,11 @@ public:
         coordinator->loaded(now);
         perform();
     }
+    void fail_over(groups::Settings settings) {
+        settings_ = std::move(settings);
+        fail_over();
+    }
+    std::size_t pending_appends() const { return appended_.size(); }
     void perform() {
         collect_ready();
         if (auto_commit_appends) settle();
@@ -113,21 +96,8 @@ public:
 
     // ---- Requests. Each returns the token of its response.
     groups::Token join(const JoinParams& joining) {
-        wire::JoinGroupRequest request;
-        request.group_id = joining.group;
-        request.member_id = joining.member;
-        request.group_instance_id = joining.instance;
-        request.session_timeout_ms = joining.session_ms;
-        request.rebalance_timeout_ms = joining.rebalance_ms;
-        request.protocol_type = "consumer";
-        request.reason = joining.reason;
-        for (const std::string& name : joining.protocols) {
-            auto& protocol = request.protocols.emplace_back();
-            protocol.name = name;
-            protocol.metadata = bytes(joining.metadata);
-        }
         const groups::Caller caller = from(joining.client, joining.version);
-        coordinator->join(now, caller, request);
+        coordinator->join(now, caller, join_request_of(joining));
         perform();
         return caller.token;
     }
@@ -150,6 +120,27 @@ public:
             assignment.member_id = member;
             assignment.assignment = bytes(part);
         }
+        return send_sync(request);
+    }
+    /// Sends a SyncGroup that names the protocol (KIP-559).
+    kafka::ErrorCode sync_with_protocol(const wire::JoinGroupResponse& joined, const char* type,
+                                        const char* name) {
+        auto request = request_of<wire::SyncGroupRequest>(joined.member_id, joined.generation_id);
+        request.protocol_type = type;
+        request.protocol_name = name;
+        return error_of(send_sync(request));
+    }
+    template <class Request>
+    static Request request_of(const std::string& member, std::int32_t generation,
+                              std::optional<std::string> instance = {}) {
+        Request request;
+        request.group_id = "orders";
+        request.generation_id = generation;
+        request.member_id = member;
+        request.group_instance_id = std::move(instance);
+        return request;
+    }
+    groups::Token send_sync(const wire::SyncGroupRequest& request) {
         const groups::Caller caller = from("app", 5);
         coordinator->sync(now, caller, request);
         perform();
@@ -157,11 +148,8 @@ public:
     }
     kafka::ErrorCode heartbeat(const wire::JoinGroupResponse& joined,
                                std::optional<std::string> instance = {}) {
-        wire::HeartbeatRequest request;
-        request.group_id = "orders";
-        request.generation_id = joined.generation_id;
-        request.member_id = joined.member_id;
-        request.group_instance_id = std::move(instance);
+        const auto request =
+            request_of<wire::HeartbeatRequest>(joined.member_id, joined.generation_id, std::move(instance));
         const auto code = coordinator->heartbeat(now, request);
         perform();
         return code;
@@ -175,20 +163,24 @@ public:
         return static_cast<kafka::ErrorCode>(answers.at(0).error_code);
     }
     groups::Token commit(std::int64_t offset, const CommitParams& params = {}) {
-        wire::OffsetCommitRequest request;
-        request.group_id = params.group;
-        request.member_id = params.member;
-        request.generation_id_or_member_epoch = params.generation;
-        auto& topic = request.topics.emplace_back();
-        topic.name = params.topic;
-        auto& partition = topic.partitions.emplace_back();
-        partition.partition_index = params.partition;
-        partition.committed_offset = offset;
-        partition.committed_metadata = params.metadata;
-        const groups::Caller caller = from("app", 9);
-        coordinator->commit(now, caller, request, params.transaction);
+        const groups::Caller caller = from("app", params.version);
+        coordinator->commit(now, caller, commit_request_of(offset, params), params.transaction);
         perform();
         return caller.token;
+    }
+    groups::Token delete_group() {
+        coordinator->delete_group(now, next_token(), "orders");
+        perform();
+        return token_;
+    }
+    groups::Token delete_offset(const std::string& topic, std::int32_t partition = 0) {
+        wire::OffsetDeleteRequest request;
+        request.group_id = "orders";
+        request.topics.emplace_back().name = topic;
+        request.topics[0].partitions.emplace_back().partition_index = partition;
+        coordinator->delete_offsets(now, next_token(), request);
+        perform();
+        return token_;
     }
     std::int64_t committed(const std::string& topic = "t", std::int32_t partition = 0,
                            const std::string& group = "orders") {
@@ -217,6 +209,7 @@ public:
         perform();
         return caller.token;
     }
+    groups::Token ask(const HeartbeatParams& params) { return ask(params, 1); }
     /// Sends the client's heartbeat and applies the immediate response.
     kafka::ErrorCode send_heartbeat(ConsumerClient& client) {
         const auto response = response_to<groups::ConsumerHeartbeatResponse>(ask(client.request()));
@@ -232,6 +225,8 @@ public:
     }
 
     // ---- Responses
+    bool is_pending(groups::Token token) const { return !responses_.contains(token); }
+    kafka::ErrorCode error_of(groups::Token token) const { return error_in(responses_.at(token)); }
     template <class Response>
     std::optional<Response> response_to(groups::Token token) {
         const auto found = responses_.find(token);
@@ -282,7 +277,10 @@ private:
     }
     void collect_ready() {
         groups::Ready ready = coordinator->take_ready();
-        for (auto& append : ready.append) appended_.push_back(std::move(append));
+        for (auto& append : ready.append) {
+            QVERIFY2(!append.records.empty(), "a batch has records");
+            appended_.push_back(std::move(append));
+        }
         std::ranges::move(ready.rebalances, std::back_inserter(rebalances));
         std::ranges::move(ready.taken_over, std::back_inserter(taken_over));
         for (auto& answered : ready.responses) {

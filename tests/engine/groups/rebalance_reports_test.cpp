@@ -1,49 +1,22 @@
 // Rebalance reports: which member caused the rebalance and why, and each member's partitions before and
 // after.
 #ifndef Q_MOC_RUN
-#include "engine/groups/group_fixture.h"
-#include "kafka/wire/codec.h"
+#include "engine/groups/classic_pair.h"
 #include "support/test_program.h"
 #endif
 
 using groups::Cause;
 using kafka::ErrorCode;
+using test_support::assignment_bytes;
+using test_support::ClassicPair;
 using test_support::ConsumerClient;
 using test_support::GroupFixture;
 using test_support::milliseconds;
+using test_support::PartitionsByTopic;
 using test_support::seconds;
+using test_support::subscription_bytes;
 
 namespace {
-
-using PartitionsByTopic = groups::Part::Partitions;
-
-template <class Message>
-std::string with_version(const Message& message, std::int16_t version) {
-    std::string bytes{'\0', static_cast<char>(version)};
-    for (const auto& part : wire::encode(message, version)) bytes += base::as_text(part.bytes());
-    return bytes;
-}
-
-/// A serialized subscription with the member's topics and owned partitions.
-std::string subscription_bytes(const std::vector<std::string>& topics, const PartitionsByTopic& owned = {}) {
-    wire::ConsumerProtocolSubscription subscription;
-    subscription.topics = topics;
-    for (const auto& [topic, partitions] : owned) {
-        auto& entry = subscription.owned_partitions.emplace_back();
-        entry.topic = topic;
-        entry.partitions = partitions;
-    }
-    return with_version(subscription, 1);
-}
-
-/// A serialized assignment of partitions of topic "t".
-std::string assignment_bytes(const std::vector<std::int32_t>& partitions) {
-    wire::ConsumerProtocolAssignment assignment;
-    auto& topic = assignment.assigned_partitions.emplace_back();
-    topic.topic = "t";
-    topic.partitions = partitions;
-    return with_version(assignment, 1);
-}
 
 PartitionsByTopic partitions_of_topic_t(const std::vector<std::int32_t>& partitions) {
     return {{"t", partitions}};
@@ -205,6 +178,85 @@ private slots:
         fixture.wait(seconds(11)); // Both members have moved to another coordinator.
         fixture.settle(ErrorCode::not_leader_or_follower);
         QCOMPARE(fixture.rebalances.size(), reported);
+    }
+
+    void consumer_reports_tell_joins_restarts_and_subscription_changes_apart() {
+        GroupFixture fixture;
+        ConsumerClient a{.id = "a", .instance = "desk"};
+        const auto reports = [&](Cause cause) {
+            a.sends_all_fields = true;
+            fixture.settle_members({&a});
+            const auto all = std::exchange(fixture.rebalances, {});
+            return all.size() == 1 && all[0].parts.size() == 1 && all[0].parts[0].cause == cause &&
+                   all[0].parts[0].timeout_ms == 0;
+        };
+        QVERIFY(reports(Cause::joined));
+        a.topics.insert("other");
+        QVERIFY(reports(Cause::subscribed));
+        a.pattern = "x.*";
+        QVERIFY(reports(Cause::subscribed));
+        fixture.topics.make("t", 5);
+        QVERIFY(reports(Cause::none));
+        fixture.ask({"orders", "a", a.epoch, "desk", "east"}); // Another rack is no rebalance.
+        fixture.ask({"orders", "a", groups::static_leave_epoch, "desk"});
+        a = {"b", a.topics, a.pattern, a.instance};
+        QVERIFY(reports(Cause::restarted));
+    }
+
+    void other_changes_do_not_postpone_the_rebalance_timeout_of_a_revoking_member() {
+        GroupFixture fixture;
+        ConsumerClient a{.id = "a", .rebalance_ms = 2000}, b{.id = "b"};
+        for (ConsumerClient* member : {&a, &b, &a}) fixture.send_heartbeat(*member);
+        fixture.wait(seconds(1));
+        fixture.ask({"orders", "b", b.epoch, {}, "east"});
+        fixture.wait(seconds(1));
+        fixture.settle_members({&b});
+        const groups::Part& removed = fixture.rebalances.back().parts.at(1);
+        QVERIFY(removed.cause == Cause::rebalance_timeout && removed.timeout_ms == 2000);
+    }
+
+    void causes_are_reported_in_the_order_in_which_they_occurred() {
+        ClassicPair fixture;
+        fixture.join({.instance = "c"});
+        fixture.b.metadata = subscription_bytes({"other"});
+        fixture.rejoin_both();
+        fixture.leave(fixture.a.member);
+        fixture.leave("", "c");
+        fixture.sync(fixture.joined(fixture.join(fixture.b)).value());
+        const auto& parts = fixture.rebalances.back().parts;
+        QVERIFY(parts.at(0).cause == Cause::removed && parts[0].timeout_ms == 0);
+        QVERIFY(parts.at(1).cause == Cause::subscribed && parts.at(2).cause == Cause::left);
+    }
+
+    void only_readable_consumer_subscriptions_are_compared() {
+        const std::string other = subscription_bytes({"other"});
+        for (auto again : {GroupFixture::JoinParams{.metadata = "?"},
+                           {.protocols = {"sticky"}, .metadata = other},
+                           {.metadata = other, .type = "connect"}}) {
+            GroupFixture fixture;
+            const auto first = *fixture.joined(fixture.join_dynamic({.protocols = {"range", "sticky"},
+                                                                     .metadata = subscription_bytes({"t"}),
+                                                                     .type = again.type}));
+            again.member = first.member_id;
+            fixture.sync(first, {{first.member_id, assignment_bytes({0})}});
+            fixture.sync(fixture.joined(fixture.join(again)).value());
+            const groups::Part& part = fixture.rebalances.back().parts.at(0);
+            QVERIFY(part.cause == Cause::rejoined);
+            QCOMPARE(part.before.empty(), again.type != "consumer");
+        }
+    }
+
+    void a_member_that_does_not_sync_is_reported_with_the_rebalance_timeout() {
+        GroupFixture fixture;
+        fixture.join_dynamic({.rebalance_ms = 2000});
+        fixture.wait(seconds(2));
+        QCOMPARE(fixture.rebalances.at(0).parts.at(0).timeout_ms, 2000);
+    }
+
+    void a_restart_renames_only_the_restarted_member() {
+        ClassicPair fixture;
+        fixture.restart(fixture.b);
+        QCOMPARE(fixture.rebalances.back().parts.at(1).member, fixture.a.member);
     }
 };
 

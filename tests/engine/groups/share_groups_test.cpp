@@ -1,108 +1,18 @@
 // Membership in share groups (KIP-932), and admin operations on empty share groups.
 #ifndef Q_MOC_RUN
-#include "engine/groups/fake_topics.h"
+#include "engine/groups/share_fixture.h"
 #include "kafka/groups/assignors.h"
 #include "kafka/groups/share/share_groups.h"
 #include "support/test_program.h"
 #endif
 
-#include <map>
-
 using namespace groups;
 using kafka::ErrorCode;
-using std::chrono::milliseconds;
 using std::chrono::seconds;
+using test_support::ShareClient;
+using test_support::ShareFixture;
 
 namespace {
-
-/// A group coordinator with its log, and a fake share coordinator whose result the test chooses.
-struct ShareFixture {
-    ShareFixture() { restart(); }
-
-    void restart() {
-        core.emplace(settings, topics, [this](const std::string& id) { return others.contains(id); });
-        for (const records::KeyValue& record : log) {
-            std::optional<base::Bytes> value;
-            if (record.value) value = base::Bytes(*record.value);
-            const auto replayed = core->replay(base::Bytes(record.key), value);
-            QVERIFY(replayed && *replayed);
-        }
-        core->loaded(now);
-        (void)core->take_ready();
-    }
-    void pass(base::Duration time) {
-        now.instant += time;
-        now.wall += std::chrono::duration_cast<milliseconds>(time).count();
-        if (core->next_deadline() <= now.instant) core->tick(now);
-        settle();
-    }
-    /// Processes output until the coordinator has none left.
-    void settle() {
-        for (;;) {
-            ShareReady ready = core->take_ready();
-            for (OutgoingResponse& item : ready.responses)
-                answers.insert_or_assign(item.token, std::move(item.response));
-            if (ready.append.empty() && ready.calls.empty()) return;
-            for (const Append& item : ready.append) {
-                if (log_code == ErrorCode::none)
-                    log.insert(log.end(), item.records.begin(), item.records.end());
-                core->stored(now, item.id, log_code);
-            }
-            for (const ShareCall& item : ready.calls) {
-                calls.push_back(item);
-                core->called(now, item.id, ShareGroups::Codes(item.partitions.size(), share_code));
-            }
-        }
-    }
-    template <class Response>
-    Response response_to(Token token) {
-        settle();
-        return std::get<Response>(answers.at(token));
-    }
-    ShareHeartbeatResponse send_heartbeat(const ShareHeartbeat& request) {
-        Caller caller;
-        caller.token = next_token++;
-        caller.client_id = "app";
-        core->heartbeat(now, caller, request);
-        return response_to<ShareHeartbeatResponse>(caller.token);
-    }
-
-    ShareSettings settings{.assignment_interval_ms = 0};
-    test_support::FakeTopics topics;
-    std::set<std::string> others; ///< IDs of groups of other types.
-    std::optional<ShareGroups> core;
-    Now now{base::Instant(std::chrono::hours(1)), 1'700'000'000'000};
-    std::vector<records::KeyValue> log;
-    std::vector<ShareCall> calls;
-    std::map<Token, CoordinatorResponse> answers;
-    Token next_token = 1;
-    ErrorCode log_code = ErrorCode::none;   ///< The result of every append.
-    ErrorCode share_code = ErrorCode::none; ///< The result of every share coordinator call.
-};
-
-struct ShareClient {
-    std::string id;
-    std::int32_t epoch = 0;
-    std::map<base::TopicId, std::vector<std::int32_t>> reads{};
-    std::int32_t interval_ms = 0;
-
-    ErrorCode send_heartbeat(ShareFixture& fixture) {
-        ShareHeartbeat request;
-        request.group_id = "workers";
-        request.member_id = id;
-        request.member_epoch = epoch;
-        if (epoch == 0) request.subscribed_topic_names = {"jobs"};
-        const auto response = fixture.send_heartbeat(request);
-        if (response.error_code == 0) epoch = response.member_epoch;
-        interval_ms = response.heartbeat_interval_ms;
-        if (response.assignment) reads.clear();
-        if (response.assignment)
-            for (const auto& topic : response.assignment->topic_partitions)
-                reads[topic.topic_id] = topic.partitions;
-        return static_cast<ErrorCode>(response.error_code);
-    }
-    std::size_t count() const { return reads.empty() ? 0 : reads.begin()->second.size(); }
-};
 
 Subscriber subscriber(std::string id, const std::set<base::TopicId>& topics, Partitions before = {}) {
     return {std::move(id), std::nullopt, topics, std::move(before)};

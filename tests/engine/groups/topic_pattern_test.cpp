@@ -87,6 +87,15 @@ private slots:
         const std::string name(249, 'a');
         for (int i = 0; i < 1000; ++i) QVERIFY(!hard.matches(name));
     }
+    void repetitions_and_character_classes_are_limited() {
+        const auto accepts = [](const char* piece, int count) {
+            return TopicPattern::parse(QByteArray(piece).repeated(count).toStdString()).has_value();
+        };
+        for (const char* piece : {"a{2}", "\\pZ", "\\PZ|"})
+            QVERIFY2(accepts(piece, 64) && !accepts(piece, 65), piece);
+        QVERIFY(accepts("[ab]", 512) && !accepts("[ab]", 513));
+        QVERIFY(accepts("p\\.", 65));
+    }
 };
 
 RIPARIUM_TEST(TopicPatternTest)
