@@ -56,6 +56,19 @@ std::vector<std::string> matching_resource_names(const Cluster& cluster, std::in
 
 using AclNames = std::vector<std::string>;
 
+wire::DeleteAclsRequest deletion_of(const wire::CreateAclsRequest::AclCreation& acl) {
+    wire::DeleteAclsRequest request;
+    auto& filter = request.filters.emplace_back();
+    filter.resource_type_filter = acl.resource_type;
+    filter.resource_name_filter = acl.resource_name;
+    filter.pattern_type_filter = acl.resource_pattern_type;
+    filter.principal_filter = acl.principal;
+    filter.host_filter = acl.host;
+    filter.operation = acl.operation;
+    filter.permission_type = acl.permission_type;
+    return request;
+}
+
 } // namespace
 
 class AclsTest : public QObject {
@@ -161,6 +174,52 @@ private slots:
         QVERIFY(restored.same_content(cluster.image()));
         QCOMPARE(restored.acls().by_id().size(), std::size_t{2});
         QCOMPARE(delta.changed_acls.size(), std::size_t{2});
+    }
+    void an_exact_filter_spares_acls_that_differ_in_any_field() {
+        Cluster cluster;
+        std::vector acls(8, acl_on("orders"));
+        ++acls[1].resource_type;
+        acls[2].resource_name = "*";
+        acls[3].resource_pattern_type = prefixed_pattern;
+        acls[4].principal = "User:eve";
+        acls[5].host = "10.0.0.1";
+        --acls[6].operation;
+        --acls[7].permission_type;
+        create_acls_on(cluster, acls);
+        auto request = deletion_of(acls[0]);
+        cluster.commit(cluster.core.delete_acls(request));
+        QCOMPARE(cluster.image().acls().by_id().size(), 7U);
+        request.filters[0].pattern_type_filter = match_pattern; // This adds the wildcard and the prefix.
+        cluster.commit(cluster.core.delete_acls(request));
+        QCOMPARE(cluster.image().acls().by_id().size(), 5U);
+    }
+    void enum_fields_accept_only_kafkas_values() {
+        using Acl = wire::CreateAclsRequest::AclCreation;
+        const struct {
+            std::int8_t Acl::* field;
+            int first_concrete, last;
+        } ranges[] = {{&Acl::resource_type, 2, 7},
+                      {&Acl::resource_pattern_type, 3, 4},
+                      {&Acl::operation, 2, 15},
+                      {&Acl::permission_type, 2, 3}};
+        Cluster cluster;
+        for (const auto& [field, first_concrete, last] : ranges)
+            for (std::int8_t value = -1; value <= last + 1; ++value) {
+                Acl acl = acl_on("kafka-cluster");
+                acl.*field = value;
+                QCOMPARE(create_acls_on(cluster, {acl}).results.at(0).error_code == 0,
+                         value >= first_concrete && value <= last);
+                const auto response = cluster.commit(cluster.core.delete_acls(deletion_of(acl)));
+                QCOMPARE(response.filter_results.at(0).error_code == 0, value >= any_kind && value <= last);
+            }
+    }
+    void a_request_creates_at_most_ten_thousand_acls() {
+        Cluster cluster;
+        std::vector<wire::CreateAclsRequest::AclCreation> acls;
+        for (int i = 0; i <= 10'000; ++i) acls.push_back(acl_on(std::to_string(i)));
+        QCOMPARE(create_acls_on(cluster, acls).results.at(0).error_code,
+                 code(kafka::ErrorCode::policy_violation));
+        QVERIFY(cluster.image().acls().by_id().empty());
     }
 };
 

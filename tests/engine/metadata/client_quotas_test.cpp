@@ -9,8 +9,9 @@ namespace {
 using QuotaNames = std::vector<std::pair<std::string, std::optional<std::string>>>;
 
 std::int16_t set_quota(Cluster& cluster, const QuotaNames& entity, std::string_view key,
-                       std::optional<double> value) {
+                       std::optional<double> value, bool validate_only = false) {
     wire::AlterClientQuotasRequest request;
+    request.validate_only = validate_only;
     auto& entry = request.entries.emplace_back();
     for (const auto& [type, name] : entity) {
         auto& part = entry.entity.emplace_back();
@@ -113,6 +114,82 @@ private slots:
         QCOMPARE(all.entries->at(1).values.size() + all.entries->at(0).values.size() +
                      all.entries->at(2).values.size(),
                  std::size_t{4});
+    }
+    void each_quota_has_its_entity_type_and_range() {
+        Cluster cluster;
+        const QuotaNames user{{"user", "alice"}}, address{{"ip", "10.0.0.1"}};
+        for (const auto key : {producer_byte_rate, consumer_byte_rate, request_percentage,
+                               controller_mutation_rate, connection_creation_rate}) {
+            const bool of_address = key == connection_creation_rate;
+            const bool fractional = key == request_percentage || key == controller_mutation_rate;
+            QVERIFY(set_quota(cluster, of_address ? user : address, key, 1) != 0);
+            for (const auto& [value, valid] : {std::pair(0.0, false),
+                                               {1.5, fractional},
+                                               {0x1p31 - 1, true},
+                                               {0x1p31, !of_address},
+                                               {1e19, fractional},
+                                               {qInf(), false}})
+                QCOMPARE(set_quota(cluster, of_address ? address : user, key, value) == 0, valid);
+        }
+        QVERIFY(set_quota(cluster, {{"user", "a"}, {"user", "b"}}, producer_byte_rate, 1) != 0);
+        QVERIFY(set_quota(cluster, {address[0], user[0]}, connection_creation_rate, 1) != 0);
+    }
+    void only_a_changed_quota_is_written() {
+        Cluster cluster;
+        for (const auto value : {std::optional(1.0), std::optional(2.0), std::optional<double>()})
+            for (const bool repeated : {false, true}) {
+                QCOMPARE(set_quota(cluster, {{"ip", std::nullopt}}, connection_creation_rate, value), 0);
+                QCOMPARE(cluster.delta.empty(), repeated);
+                QCOMPARE(connection_quota_of(cluster.image(), "10.0.0.1"), value);
+            }
+    }
+    void filter_components_are_validated_and_must_all_match() {
+        using kafka::ErrorCode;
+        Cluster cluster;
+        for (const auto key : {producer_byte_rate, consumer_byte_rate}) {
+            set_quota(cluster, {{"user", "alice"}, {"client-id", "app"}}, key, 1);
+            set_quota(cluster, {{"user", std::nullopt}}, key, 1);
+        }
+        enum : std::int8_t { exact, by_default, any };
+        struct Part {
+            const char* type;
+            std::int8_t match_type;
+            const char* match;
+        };
+        const ErrorCode invalid = ErrorCode::invalid_request;
+        const struct {
+            std::vector<Part> parts;
+            std::size_t entries;
+            ErrorCode error;
+        } cases[] = {{{{"user", any}}, 2},
+                     {{{"user", by_default}}, 1},
+                     {{{"user", exact, "bob"}}, 0},
+                     {{{"ip", any}}, 0},
+                     {{{"user", any}, {"client-id", any}}, 1},
+                     {{{"", any}}, 0, invalid},
+                     {{{"user", 3}}, 0, invalid},
+                     {{{"user", exact}}, 0, invalid},
+                     {{{"user", any, "alice"}}, 0, invalid},
+                     {{{"user", any}, {"user", any}}, 0, invalid},
+                     {{{"user", any}, {"ip", any}}, 0, invalid},
+                     {{{"group", any}}, 0, ErrorCode::unsupported_version}};
+        for (const auto& [parts, entries, error] : cases) {
+            wire::DescribeClientQuotasRequest request;
+            for (const Part& part : parts) {
+                auto& component = request.components.emplace_back();
+                component.entity_type = part.type;
+                component.match_type = part.match_type;
+                if (part.match) component.match = part.match;
+            }
+            const auto response = describe_client_quotas(cluster.image(), request);
+            QCOMPARE(response.error_code, code(error));
+            QCOMPARE(response.entries ? response.entries->size() : 0, entries);
+        }
+    }
+    void validate_only_sets_no_quota() {
+        Cluster cluster;
+        QCOMPARE(set_quota(cluster, {{"user", "alice"}}, producer_byte_rate, 1, true), 0);
+        QVERIFY(cluster.image().quotas().empty());
     }
 };
 

@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/controller/leadership.h"
+#include "kafka/metadata/record_versions.h"
 #include "support/broker_registration.h"
 
 namespace test {
@@ -20,6 +21,19 @@ inline metadata::Replicas ids(std::initializer_list<int> numbers) {
 }
 
 using namespace metadata;
+
+/// A partition in epoch 0. A leader of -1 means that it is offline.
+inline PartitionInfo partition_state(std::initializer_list<int> replicas, int leader,
+                                     std::initializer_list<int> isr, std::initializer_list<int> elr = {},
+                                     std::initializer_list<int> last_known_elr = {}) {
+    return {.replicas = ids(replicas),
+            .isr = ids(isr),
+            .leader = BrokerId(leader),
+            .leader_epoch = LeaderEpoch(0),
+            .partition_epoch = 0,
+            .elr = ids(elr),
+            .last_known_elr = ids(last_known_elr)};
+}
 
 struct TestEpoch {
     LeaderEpoch epoch;
@@ -153,6 +167,38 @@ public:
         wire::DeleteTopicsRequest r;
         r.topics.emplace_back().name = name;
         return commit(core.delete_topics(r, 6)).responses.at(0);
+    }
+    /// Writes a topic whose partitions are already in the given states.
+    TopicId put_topic(const std::string& name, const std::vector<PartitionInfo>& states) {
+        TopicRecord topic;
+        topic.name = name;
+        topic.topic_id = uuid_of(0x70, static_cast<std::uint8_t>(image().topics().size()));
+        std::vector records{versioned(topic)};
+        for (int index = 0; const PartitionInfo& state : states)
+            records.push_back(versioned(partition_record(topic.topic_id, PartitionIndex(index++), state)));
+        write(records);
+        return topic.topic_id;
+    }
+    /// Writes a config without validating it.
+    void put_config(ConfigResourceType type, const std::string& name, const std::string& key,
+                    std::optional<std::string> value) {
+        ConfigRecord record;
+        record.resource_type = static_cast<std::int8_t>(type);
+        record.resource_name = name;
+        record.name = key;
+        record.value = std::move(value);
+        write({versioned(record)});
+    }
+    /// REQUIRES: no partition is offline.
+    void disable_elr() {
+        FeatureLevelRecord record;
+        record.name = elr_feature;
+        write({versioned(record)});
+    }
+    void unregister(int id) {
+        wire::UnregisterBrokerRequest request;
+        request.broker_id = id;
+        commit(core.unregister_broker(request));
     }
     const PartitionInfo& partition(const std::string& topic, std::int32_t index) const {
         const TopicInfo* info = image().topic(topic);

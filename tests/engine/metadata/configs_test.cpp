@@ -414,6 +414,91 @@ private slots:
         for (const auto& response : result.responses)
             QCOMPARE(response.error_code, code(ErrorCode::invalid_request));
     }
+    void only_a_change_of_min_isr_clears_the_elr_and_only_of_the_affected_topics() {
+        Cluster cluster(3, {}, 2);
+        cluster.kill_broker(3);
+        const std::vector states{partition_state({1, 2}, 1, {1}, {2}),
+                                 partition_state({1, 2}, 1, {1}, {}, {2}),
+                                 partition_state({1, 3}, -1, {}, {3}), partition_state({1, 3}, -1, {})};
+        for (const char* name : {"a", "b"}) cluster.put_topic(name, states);
+        const auto unchanged = [&](const char* name) {
+            return cluster.image().topic(name)->partitions == states;
+        };
+        const auto cleared = [&](const char* name) {
+            const auto& p = cluster.image().topic(name)->partitions;
+            return p[0].elr.empty() && p[1].last_known_elr.empty() && p[2].elr.empty() &&
+                   p[2].last_known_elr == ids({3}) && p[3] == states[3];
+        };
+        cluster.put_config(ConfigResourceType::topic, "a", "min.insync.replicas", "2");
+        alter(cluster, 2, "a", {{"min.insync.replicas", 0, "2"}});
+        QVERIFY(cluster.delta.empty());
+        alter(cluster, 2, "b", {{"retention.ms", 0, "1"}});
+        alter(cluster, 2, "a", {{"min.insync.replicas", 1}});
+        QVERIFY(cleared("a") && unchanged("b"));
+        alter(cluster, 4, "", {{"min.insync.replicas", 0, "1"}});
+        QVERIFY(cleared("b"));
+    }
+    void a_broker_resource_names_a_registered_node() {
+        Cluster cluster(1);
+        cluster.write({versioned(RegisterControllerRecord())}); // Its id is 0.
+        for (const auto& [name, error] : {std::pair("0", ErrorCode::none),
+                                          {"2147483647", ErrorCode::broker_id_not_registered},
+                                          {"4294967297", ErrorCode::invalid_request},
+                                          {"-1", ErrorCode::invalid_request},
+                                          {"x", ErrorCode::invalid_request}})
+            QCOMPARE(alter(cluster, 4, name, {{"num.io.threads", 0, "9"}}).error_code, code(error));
+    }
+    void only_lists_can_be_appended_to() {
+        Cluster cluster(1);
+        for (const char* key : {"plugin.key", "num.io.threads"})
+            QCOMPARE(alter(cluster, 4, "1", {{key, 2, "8"}}).error_code, code(ErrorCode::invalid_config));
+        QCOMPARE(alter(cluster, 16, "s", {{"metrics", 2, std::string(INT16_MAX, 'm')}}).error_code, 0);
+    }
+    void activation_leaves_configs_alone_that_it_need_not_or_cannot_repair() {
+        Cluster cluster(1);
+        for (const auto& [key, value] : {std::pair("plugin.key", "a,"),
+                                         {"log.cleanup.policy", "x,"},
+                                         {"num.io.threads", "8,"},
+                                         {"ssl.cipher.suites", "a, b"}})
+            cluster.put_config(ConfigResourceType::broker, "1", key, value);
+        QVERIFY(cluster.core.activate(cluster.now).records.empty());
+    }
+    void an_older_release_shows_only_its_own_keys_and_resources() {
+        const StaticConfig config{{"riparium.kafka.version", "3.6.0"},
+                                  {"group.share.max.size", "200"},
+                                  {"plugin.key", "secret"},
+                                  {"unstable.api.versions.enable", "false"}};
+        Cluster cluster(1, config);
+        const auto shown = described_broker(cluster, "1", config);
+        QVERIFY(!shown.contains("riparium.kafka.version") && !shown.contains("group.share.max.size"));
+        QVERIFY(shown.contains("unstable.api.versions.enable") &&
+                shown.contains("log.message.format.version"));
+        const auto plugin = described(cluster, 4, "1", "plugin.key", config);
+        QVERIFY(plugin.is_sensitive && !plugin.value && !plugin.synonyms.at(0).value);
+        for (const std::int8_t type : {std::int8_t{16}, std::int8_t{32}}) {
+            QCOMPARE(alter(cluster, type, "name", {}).error_code, code(ErrorCode::invalid_request));
+            wire::DescribeConfigsRequest request;
+            request.resources.emplace_back().resource_type = type;
+            QVERIFY(describe_configs(cluster.image(), request, BrokerId(1), {}).results.at(0).error_code !=
+                    0);
+            request.resources[0].resource_name = "name";
+            QVERIFY(
+                describe_configs(cluster.image(), request, BrokerId(1), config).results.at(0).error_code !=
+                0);
+        }
+    }
+    void a_topic_key_that_an_upgrade_removed_is_dropped_by_the_next_change() {
+        Cluster cluster(1);
+        cluster.create("t");
+        cluster.put_config(ConfigResourceType::topic, "t", "message.format.version", "3.0");
+        QCOMPARE(alter(cluster, 2, "t", {{"retention.ms", 0, "1"}}).error_code, 0);
+        QCOMPARE(override_of(cluster, "t", "message.format.version"), "");
+    }
+    void plugin_keys_survive_later_changes_of_a_broker() {
+        Cluster cluster(1);
+        for (const char* key : {"plugin.a", "plugin.b"}) alter(cluster, 4, "1", {{key, 0, "x"}});
+        QCOMPARE(cluster.image().configs_of(ConfigResourceType::broker, "1").size(), 2U);
+    }
 };
 
 RIPARIUM_TEST(ConfigsTest)

@@ -127,6 +127,29 @@ private slots:
         QVERIFY(image.configs_of(ConfigResourceType::broker, "1").empty());
         QCOMPARE(image.configs_of(ConfigResourceType::broker, "").at("min.insync.replicas"), "1");
     }
+    void an_update_to_the_current_level_succeeds_and_writes_nothing() {
+        Cluster cluster;
+        for (const Upgrade type : {upgrade, safe_downgrade, unsafe_downgrade}) {
+            QCOMPARE(change(cluster, elr_feature, 1, type), "");
+            QVERIFY(cluster.delta.empty());
+        }
+    }
+    void only_disabling_elr_clears_the_eligible_replicas() {
+        Cluster cluster(2, {}, 2);
+        cluster.put_topic("t", {partition_state({1, 2}, 1, {1}, {2})});
+        QCOMPARE(change(cluster, group_feature, 0, safe_downgrade), "");
+        QCOMPARE(cluster.partition("t", 0).elr, ids({2}));
+        QCOMPARE(change(cluster, elr_feature, 0, safe_downgrade), "");
+        QCOMPARE(cluster.partition("t", 0).elr, ids({}));
+    }
+    void enabling_elr_keeps_the_min_isr_of_the_cluster_and_of_topics() {
+        Cluster cluster(3, {}, 2);
+        cluster.disable_elr();
+        cluster.create("t", 1, 3, {{"min.insync.replicas", "3"}});
+        cluster.put_config(ConfigResourceType::broker, "1", "num.io.threads", "9");
+        QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
+        QVERIFY(cluster.delta.changed_configs.empty());
+    }
 };
 
 RIPARIUM_TEST(ControllerFeaturesTest)

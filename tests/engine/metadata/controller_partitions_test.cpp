@@ -175,6 +175,64 @@ private slots:
         QCOMPARE(cluster.alter_isr("orders", 0, {3, 1, 2}), std::int16_t{0});
         QVERIFY(!cluster.p().recovering);
     }
+    void a_recovering_leader_stays_alone_in_the_isr_until_it_has_recovered() {
+        OrdersPartitionFixture cluster;
+        PartitionInfo elected = partition_state({1, 2, 3}, 1, {1});
+        elected.recovering = true;
+        cluster.write(
+            {versioned(partition_record(cluster.image().topic("orders")->id, PartitionIndex(0), elected))});
+        const auto propose = [&](std::initializer_list<int> isr, bool recovering) {
+            auto request = cluster.request(isr);
+            request.topics[0].partitions[0].leader_recovery_state = recovering ? 1 : 0;
+            return cluster.commit(cluster.core.alter_partition(request, 3))
+                .topics.at(0)
+                .partitions.at(0)
+                .error_code;
+        };
+        QCOMPARE(propose({1, 2}, true), code(ErrorCode::invalid_request));
+        QCOMPARE(propose({1}, true), 0);
+        QVERIFY(cluster.p() == elected);
+        QCOMPARE(propose({1}, false), 0);
+        QVERIFY(!cluster.p().recovering);
+        QCOMPARE(propose({1}, true), code(ErrorCode::invalid_request));
+        apply_change(elected, {}); // A record without a recovery state keeps it.
+        QVERIFY(elected.recovering);
+    }
+    void each_topic_keeps_eligible_replicas_by_its_own_min_isr() {
+        Cluster cluster;
+        for (const char* minimum : {"1", "2"}) {
+            cluster.put_topic(minimum, {partition_state({1, 2}, 1, {1, 2})});
+            cluster.put_config(ConfigResourceType::topic, minimum, "min.insync.replicas", minimum);
+        }
+        cluster.kill_broker(2);
+        QCOMPARE(cluster.partition("1", 0).elr, ids({}));
+        QCOMPARE(cluster.partition("2", 0).elr, ids({2}));
+    }
+    void added_replicas_are_listed_by_topic_until_they_join_the_isr() {
+        Cluster cluster;
+        wire::AlterPartitionReassignmentsRequest request;
+        wire::ListPartitionReassignmentsRequest listing;
+        listing.topics.emplace().emplace_back().name = "unknown";
+        for (const char* name : {"a", "b"}) {
+            cluster.put_topic(name, {partition_state({1}, 1, {1})});
+            auto& topic = request.topics.emplace_back();
+            topic.name = listing.topics->emplace_back().name = name;
+            topic.partitions.emplace_back().replicas = std::vector{1, 2};
+        }
+        for (auto& topic : *listing.topics) topic.partition_indexes = {0};
+        request.topics.push_back(request.topics[0]);
+        const auto response = cluster.commit(cluster.core.alter_reassignments(request));
+        QCOMPARE(response.responses.at(2).partitions.at(0).error_code, code(ErrorCode::invalid_request));
+        QCOMPARE(cluster.core.list_reassignments(listing).topics.size(), 2U);
+        QCOMPARE(cluster.alter_isr("a", 0, {1, 2}), 0);
+        QCOMPARE(cluster.core.list_reassignments(listing).topics.size(), 1U);
+    }
+    void the_last_known_elr_outlasts_isr_changes_below_min_isr() {
+        Cluster cluster(3, {}, 3);
+        cluster.put_topic("t", {partition_state({1, 2, 3}, 1, {1}, {2}, {3})});
+        QCOMPARE(cluster.alter_isr("t", 0, {1, 2}), 0);
+        QCOMPARE(cluster.partition("t", 0).last_known_elr, ids({3}));
+    }
 };
 
 RIPARIUM_TEST(ControllerPartitionsTest)

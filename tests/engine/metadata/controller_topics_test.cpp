@@ -1,4 +1,6 @@
 #include "cluster_fixture.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
+#include "kafka/metadata/topic_names.h"
 #include "support/test_program.h"
 
 using namespace test;
@@ -319,6 +321,105 @@ private slots:
         r.broker_epoch = 12345;
         QCOMPARE(cluster.core.allocate_producer_ids(r).response.error_code,
                  code(ErrorCode::stale_broker_epoch));
+    }
+    void a_topic_name_has_only_kafkas_legal_characters() {
+        const std::string_view legal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+        for (int byte = 0; byte < 256; ++byte) {
+            const std::string name(max_topic_name, static_cast<char>(byte));
+            QCOMPARE(validate_topic_name(name).has_value(), legal.find(name[0]) != std::string_view::npos);
+        }
+        for (const char* name : {"", ".", ".."}) QVERIFY(!validate_topic_name(name));
+        QVERIFY(is_internal_topic("__transaction_state"));
+    }
+    void a_manual_assignment_needs_an_active_broker_and_no_counts() {
+        Cluster cluster;
+        cluster.kill_broker(3);
+        QCOMPARE(create_assigned(cluster, {{3}}).error_code, code(ErrorCode::invalid_replica_assignment));
+        wire::CreateTopicsRequest request;
+        auto& topic = request.topics.emplace_back();
+        topic.name = "t";
+        topic.assignments.emplace_back().broker_ids = {1};
+        for (const int count : {1, -1}) {
+            topic.num_partitions = count;
+            topic.replication_factor = static_cast<std::int16_t>(-count);
+            QCOMPARE(cluster.core.create_topics(request).response.topics.at(0).error_code,
+                     code(ErrorCode::invalid_request));
+        }
+    }
+    void the_mutation_quota_is_charged_per_partition_and_can_refuse() {
+        Cluster cluster;
+        cluster.create("old", 3);
+        wire::CreateTopicsRequest creation;
+        creation.topics.emplace_back().name = "new";
+        creation.topics[0].num_partitions = creation.topics[0].replication_factor = 2;
+        wire::CreatePartitionsRequest growth;
+        growth.topics.emplace_back().name = "old";
+        growth.topics[0].count = 7;
+        wire::DeleteTopicsRequest deletion;
+        deletion.topic_names = {"old"};
+        for (const bool exceeded : {false, true}) {
+            std::size_t charged = 0;
+            const MutationQuota quota = [&](std::size_t count) -> base::Result<> {
+                charged += count;
+                if (exceeded) return base::Error(ErrorCode::throttling_quota_exceeded);
+                return {};
+            };
+            QCOMPARE(cluster.core.create_topics(creation, quota).records.empty(), exceeded);
+            QCOMPARE(cluster.core.create_partitions(growth, quota).records.empty(), exceeded);
+            QCOMPARE(cluster.core.delete_topics(deletion, 5, quota).records.empty(), exceeded);
+            QCOMPARE(charged, 2U + 4U + 3U);
+        }
+    }
+    void a_request_adds_at_most_ten_thousand_partitions() {
+        Cluster cluster;
+        cluster.create("t");
+        QCOMPARE(grow(cluster, "t", 10'002), code(ErrorCode::policy_violation));
+        QCOMPARE(grow(cluster, "t", 10'001), 0);
+        QCOMPARE(create_assigned(cluster, std::vector(10'001, std::vector{1})).error_code,
+                 code(ErrorCode::policy_violation));
+    }
+    void a_topic_that_is_named_twice_is_not_deleted() {
+        Cluster cluster;
+        cluster.create("t");
+        wire::DeleteTopicsRequest request;
+        request.topic_names = {"t", "t"};
+        QCOMPARE(cluster.commit(cluster.core.delete_topics(request, 5)).responses.at(0).error_message.value(),
+                 "Duplicate topic name.");
+        QVERIFY(cluster.image().topic("t"));
+    }
+    void the_remote_log_metadata_topic_can_be_deleted_only_without_tiered_storage() {
+        for (const bool tiered : {false, true}) {
+            Cluster cluster(1, {{"remote.log.storage.system.enable", tiered ? "true" : "false"}});
+            const std::string name(remote_log_metadata_topic);
+            std::map<std::string, std::string> configs;
+            for (const auto& [key, value] : remote_log_metadata_configs) {
+                QCOMPARE(cluster.create(name, 1, 1, configs).error_code, code(ErrorCode::invalid_config));
+                configs.emplace(key, value);
+            }
+            auto expiring = configs;
+            expiring["retention.ms"] = "1";
+            QCOMPARE(cluster.create(name, 1, 1, expiring).error_code, code(ErrorCode::invalid_config));
+            QCOMPARE(cluster.create(name, 1, 1, configs).error_code, 0);
+            QCOMPARE(grow(cluster, name, 2), code(ErrorCode::invalid_topic_exception));
+            QCOMPARE(cluster.remove(name).error_code != 0, tiered);
+        }
+    }
+    void validate_only_adds_no_partitions() {
+        Cluster cluster;
+        cluster.create("t");
+        wire::CreatePartitionsRequest request;
+        request.topics.emplace_back().name = "t";
+        request.topics[0].count = 2;
+        request.validate_only = true;
+        QCOMPARE(cluster.commit(cluster.core.create_partitions(request)).results.at(0).error_code, 0);
+        QVERIFY(cluster.delta.empty());
+    }
+    void disabled_deletion_has_its_own_error_from_version_3_on() {
+        Cluster cluster(1, {{"delete.topic.enable", "false"}});
+        wire::DeleteTopicsRequest request;
+        request.topic_names = {"t"};
+        QCOMPARE(cluster.core.delete_topics(request, 3).response.responses.at(0).error_code,
+                 code(ErrorCode::topic_deletion_disabled));
     }
 };
 

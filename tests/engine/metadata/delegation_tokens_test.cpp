@@ -154,6 +154,37 @@ private slots:
                  code(kafka::ErrorCode::invalid_principal_type));
         QVERIFY(cluster.image().tokens().empty());
     }
+    void the_owner_filter_matches_owners_and_renewers() {
+        Cluster cluster;
+        make_token(cluster, request_by("alice"), "bob");
+        for (const auto& [name, count] : {std::pair("alice", 1U), {"bob", 1U}, {"eve", 0U}}) {
+            wire::DescribeDelegationTokenRequest request;
+            auto& owner = request.owners.emplace().emplace_back();
+            owner.principal_type = "User";
+            owner.principal_name = name;
+            QCOMPARE(describe_delegation_tokens(cluster.image(), request, request_by("admin")).tokens.size(),
+                     count);
+        }
+    }
+    void an_empty_owner_and_a_lifetime_of_zero_select_the_defaults() {
+        Cluster cluster;
+        wire::CreateDelegationTokenRequest request;
+        request.owner_principal_name = "";
+        request.max_lifetime_ms = 0;
+        const auto token = cluster.commit(cluster.core.create_token(request, request_by("alice")));
+        QCOMPARE(token.principal_name, "alice");
+        QCOMPARE(token.max_timestamp_ms, token_start + 7 * token_day);
+    }
+    void creating_a_token_removes_only_expired_ones() {
+        Cluster cluster;
+        const auto first = make_token(cluster, request_by("alice"));
+        const auto second = make_token(cluster, request_by("alice"));
+        QCOMPARE(expire(cluster, first.hmac, request_by("alice"), 0), 0);
+        QCOMPARE(cluster.image().tokens().at(first.token_id).expiration_timestamp, token_start);
+        make_token(cluster, request_by("bob"));
+        QVERIFY(!cluster.image().tokens().contains(first.token_id));
+        QCOMPARE(renew(cluster, second.hmac, request_by("alice", token_start + token_day)), 0);
+    }
 };
 
 RIPARIUM_TEST(DelegationTokensTest)

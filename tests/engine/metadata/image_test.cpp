@@ -210,6 +210,133 @@ private slots:
         QCOMPARE(cluster.partition("big", 1234).leader_epoch, LeaderEpoch(1));
         QCOMPARE(cluster.partition("big", 1234).partition_epoch, 1);
     }
+    void stale_epochs_reused_ids_and_indexes_out_of_range_change_nothing() {
+        Cluster cluster(1);
+        const TopicId id = cluster.create("t").topic_id;
+        ProducerIdsRecord block;
+        block.next_producer_id = 1000;
+        cluster.write({versioned(block), versioned(block)});
+        --block.next_producer_id;
+        ClearElrRecord clear;
+        clear.topic_name = "unknown";
+        std::vector<MetadataRecord> records{block, clear, PartitionChangeRecord(), topic_record("u", id),
+                                            topic_record(std::string("a\0b", 3), uuid_of(1, 1))};
+        for (const int index : {-1, max_partitions})
+            records.emplace_back(partition_record(id, PartitionIndex(index), {}));
+        for (const int broker : {1, 2}) {
+            UnregisterBrokerRecord unregister;
+            FenceBrokerRecord fence;
+            unregister.broker_id = fence.id = broker;
+            records.insert(records.end(), {unregister, fence});
+        }
+        const ClusterImage before = replayed(cluster.log);
+        for (const MetadataRecord& record : records) {
+            QVERIFY(!cluster.core.apply(record, cluster.next, LeaderEpoch(1), cluster.delta));
+            QVERIFY(cluster.image().same_content(before));
+            QCOMPARE(cluster.image().last_offset(), before.last_offset());
+        }
+    }
+    void a_nested_or_contradictory_transaction_is_refused() {
+        for (const MetadataRecord& last :
+             {MetadataRecord(BeginTransactionRecord()), MetadataRecord(EndTransactionRecord())}) {
+            ClusterImage image =
+                replayed({versioned(BeginTransactionRecord()), versioned(RemoveTopicRecord())});
+            ImageDelta delta;
+            QVERIFY(!image.apply(last, Offset(2), LeaderEpoch(1), delta));
+        }
+    }
+    void partitions_may_arrive_in_any_order() {
+        const TopicId id = uuid_of(1, 1);
+        std::vector records{versioned(topic_record("t", id))};
+        for (const int i : {2, 0, 1})
+            records.push_back(
+                versioned(partition_record(id, PartitionIndex(i), partition_state({i}, i, {i}))));
+        const ClusterImage image = replayed(records);
+        QCOMPARE(image.partition_count(), 3U);
+        for (int broker = 0; broker <= 3; ++broker)
+            QCOMPARE(leads_any_partition(image, BrokerId(broker)), broker < 3);
+    }
+    void a_snapshot_starts_with_the_metadata_version_and_keeps_producer_ids_and_eligible_replicas() {
+        Cluster cluster;
+        const PartitionInfo state = partition_state({1, 2, 3}, 1, {1}, {2}, {3});
+        cluster.put_topic("t", {state});
+        ProducerIdsRecord block;
+        block.next_producer_id = 1000;
+        const std::size_t before = cluster.image().snapshot_records().size();
+        cluster.write({versioned(block), versioned(ZkMigrationStateRecord())});
+        const auto snapshot = cluster.image().snapshot_records();
+        QCOMPARE(snapshot.size(), before + 2);
+        QVERIFY(std::get<FeatureLevelRecord>(snapshot[0].record).name == metadata_version_feature);
+        const ClusterImage restored = replayed(snapshot);
+        QCOMPARE(restored.next_producer_id(), 1000);
+        QVERIFY(restored.features() == cluster.image().features());
+        QVERIFY(restored.topic("t")->partitions.at(0) == state);
+        QVERIFY(!broken_invariant(restored));
+    }
+    void a_registration_change_keeps_the_fields_that_it_does_not_set() {
+        RegisterBrokerRecord broker;
+        broker.fenced = broker.in_controlled_shutdown = true;
+        broker.log_dirs = {uuid_of(1, 1), uuid_of(1, 2)};
+        broker.cordoned_log_dirs = std::vector{uuid_of(1, 1)};
+        BrokerRegistrationChangeRecord update;
+        QVERIFY(replayed({versioned(broker), versioned(update)}).same_content(replayed({versioned(broker)})));
+        update.log_dirs = {uuid_of(1, 1)};
+        const ClusterImage image = replayed({versioned(broker), versioned(update)});
+        QVERIFY(image.broker(BrokerId(0))->cordoned());
+        QVERIFY(default_directory(image, BrokerId(0)) == uuid_of(1, 1));
+        QVERIFY(default_directory(image, BrokerId(9)) ==
+                default_directory(replayed({versioned(broker)}), BrokerId(0)));
+    }
+    void the_delta_tells_how_a_reassignment_changed() {
+        using Move = ImageDelta::Move;
+        const PartitionInfo one{.replicas = ids({1})}, two{.replicas = ids({1, 2})};
+        const PartitionInfo growing{.replicas = ids({1, 2}), .adding = ids({2})};
+        const PartitionInfo shrinking{.replicas = ids({1, 2}), .removing = ids({2})};
+        const struct {
+            PartitionInfo before, after;
+            std::optional<Move> move;
+        } cases[] = {{one, growing, Move::started},   {two, shrinking, Move::started},
+                     {growing, two, Move::completed}, {shrinking, one, Move::completed},
+                     {growing, one, Move::cancelled}, {shrinking, two, Move::cancelled},
+                     {two, one, Move::completed},     {growing, growing, std::nullopt}};
+        for (const auto& [before, after, move] : cases) {
+            Cluster cluster(0);
+            PartitionChangeRecord record;
+            record.topic_id = cluster.put_topic("t", {before});
+            record.partition_id = 0;
+            if (after.replicas != before.replicas) record.replicas = to_wire_ids(after.replicas);
+            if (after.adding != before.adding) record.adding_replicas = to_wire_ids(after.adding);
+            if (after.removing != before.removing) record.removing_replicas = to_wire_ids(after.removing);
+            cluster.write({versioned(record)});
+            QCOMPARE(cluster.delta.moves.empty(), !move);
+            if (move) QCOMPARE(cluster.delta.moves.at(record.topic_id).at(PartitionIndex(0)), *move);
+            QVERIFY(cluster.delta.lost_leaders.empty());
+        }
+    }
+    void the_delta_lists_grown_topics_lost_leaders_and_deleted_configs() {
+        Cluster cluster;
+        const TopicId id = cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
+        QVERIFY(cluster.delta.grown_topics.empty());
+        cluster.write({versioned(partition_record(id, PartitionIndex(1), partition_state({1}, 1, {1})))});
+        QVERIFY(cluster.delta.grown_topics.contains(id));
+        cluster.kill_broker(1);
+        QCOMPARE(cluster.delta.lost_leaders[id].size(), 1U);
+        QCOMPARE(cluster.delta.lost_leaders[id].at(PartitionIndex(1)).value, 1);
+        cluster.put_config(ConfigResourceType::topic, "t", "retention.ms", std::nullopt);
+        cluster.remove("t");
+        QVERIFY(cluster.delta.changed_configs.empty());
+        cluster.create("t", 1, 1, {{"retention.ms", "1"}});
+        cluster.remove("t");
+        QCOMPARE(cluster.delta.changed_configs.size(), 1U);
+    }
+    void a_disabled_feature_and_a_resource_without_configs_leave_no_entry() {
+        Cluster cluster(0);
+        cluster.disable_elr();
+        QVERIFY(!cluster.image().features().contains(elr_feature));
+        cluster.put_config(ConfigResourceType::broker, "", "min.insync.replicas", std::nullopt);
+        QVERIFY(cluster.image().configs().empty());
+        QCOMPARE(cluster.image().snapshot_records().size(), cluster.image().features().size());
+    }
 };
 
 RIPARIUM_TEST(ImageTest)

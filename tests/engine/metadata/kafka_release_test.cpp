@@ -67,6 +67,26 @@ private slots:
         QCOMPARE(finalized_level(cluster.image(), upgraded, metadata_version_feature), 25);
         QCOMPARE(finalized_level(cluster.image(), upgraded, share_feature), 0);
     }
+    void each_release_has_its_metadata_version_and_features() {
+        const Cluster cluster(1);
+        for (const auto& [name, level] : {std::pair("3.9.x", 0),
+                                          {"3.7.x.kraft", 19},
+                                          {"3.8.x.kraft", 20},
+                                          {"3.9.x.kraft", 21},
+                                          {"4.0.x", 25},
+                                          {"4.1.x", 27}}) {
+            const KafkaRelease release = parse_kafka_release(name).value();
+            QCOMPARE(finalized_level(cluster.image(), release, metadata_version_feature), level);
+            QCOMPARE(finalized_level(cluster.image(), release, share_feature), level == 27 ? 1 : 0);
+            QCOMPARE(config_definitions(release, ConfigResourceType::group).empty(), level < 25);
+            QCOMPARE(config_definitions(release, ConfigResourceType::client_metrics).empty(), level == 0);
+            const StaticConfig config = of_version(name);
+            QCOMPARE(effective_topic_config({.static_broker = &config}).timestamp_after_max_ms == INT64_MAX,
+                     level < 25);
+        }
+        QCOMPARE(supported_features(KafkaRelease()).at("metadata.version").max, metadata_version);
+        for (const char* name : {"3-6", "3.x", "-.6", "2.9.0"}) QVERIFY2(!parse_kafka_release(name), name);
+    }
 };
 
 RIPARIUM_TEST(KafkaReleaseTest)

@@ -34,6 +34,18 @@ wire::DescribeTopicPartitionsResponse page(const Cluster& cluster, std::vector<s
     return describe_topic_partitions(cluster.image(), r, request_context());
 }
 
+/// May describe all topics except "hidden*", and may do everything to the topic "own".
+struct PermissionsByName : CallerPermissions {
+    bool on_cluster = false;
+    bool to_topic(wire::AclOperation operation, const std::string& name) const override {
+        return operation == wire::AclOperation::describe ? allows_describe(name) : name == "own";
+    }
+    bool allows_describe(const std::string& name) const override { return !name.starts_with("hidden"); }
+    bool allows_on_cluster(wire::AclOperation) const override { return on_cluster; }
+    std::int32_t topic_operations(const std::string&) const override { return 0; }
+    std::int32_t cluster_operations() const override { return 0; }
+};
+
 } // namespace
 
 class MetadataApiTest : public QObject {
@@ -184,6 +196,105 @@ private slots:
         r.endpoint_type = 9;
         QCOMPARE(describe_cluster(cluster.image(), r, request_context()).error_code,
                  code(ErrorCode::unsupported_endpoint_type));
+    }
+    void a_topic_that_the_caller_may_not_describe_reveals_nothing() {
+        Cluster cluster;
+        const TopicId id = cluster.create("hidden").topic_id;
+        cluster.create("visible");
+        const PermissionsByName rights;
+        MetadataContext context = request_context();
+        context.rights = &rights;
+        auto request = named({"hidden", "hidden-and-missing"});
+        request.topics->emplace_back().topic_id = id;
+        request.include_topic_authorized_operations = true;
+        const auto denied = metadata_response(cluster.image(), request, context, 12).response.topics;
+        for (const auto& topic : denied) {
+            QCOMPARE(topic.error_code, code(ErrorCode::topic_authorization_failed));
+            QCOMPARE(topic.topic_authorized_operations, not_requested);
+            QVERIFY(topic.partitions.empty());
+        }
+        QVERIFY(denied.at(0).topic_id.is_zero() && !denied.at(2).name);
+        QCOMPARE(metadata_response(cluster.image(), {}, context, 12).response.topics.size(), 1U);
+        wire::DescribeTopicPartitionsRequest paged;
+        QCOMPARE(describe_topic_partitions(cluster.image(), paged, context).topics.size(), 1U);
+        paged.topics.emplace_back().name = "hidden";
+        QCOMPARE(describe_topic_partitions(cluster.image(), paged, context).topics.at(0).error_code,
+                 code(ErrorCode::topic_authorization_failed));
+    }
+    void auto_creation_needs_create_on_the_cluster_or_the_topic() {
+        Cluster cluster;
+        PermissionsByName rights;
+        MetadataContext context = request_context(true);
+        context.rights = &rights;
+        auto request = named({"other", "own"});
+        const auto result = [&] { return metadata_response(cluster.image(), request, context, 4); };
+        QCOMPARE(result().to_create, std::vector<std::string>{"own"});
+        QCOMPARE(result().response.topics.at(0).error_code, code(ErrorCode::topic_authorization_failed));
+        rights.on_cluster = true;
+        QCOMPARE(result().to_create.size(), 2U);
+        rights.on_cluster = request.allow_auto_topic_creation = false;
+        QCOMPARE(result().response.topics.at(0).error_code, code(ErrorCode::unknown_topic_or_partition));
+    }
+    void each_version_gets_the_fields_and_errors_that_it_knows() {
+        Cluster cluster;
+        const TopicId id = cluster.create("a").topic_id;
+        MetadataContext tls = request_context();
+        tls.listener = "TLS";
+        for (std::int16_t version = 0; version <= 13; ++version) {
+            auto request = named({"a"});
+            request.include_cluster_authorized_operations = request.include_topic_authorized_operations =
+                true;
+            const auto respond = [&] {
+                return metadata_response(cluster.image(), request, tls, version).response;
+            };
+            QCOMPARE(respond().cluster_authorized_operations != not_requested, version >= 8 && version <= 10);
+            QCOMPARE(respond().topics.at(0).topic_authorized_operations != not_requested, version >= 8);
+            QCOMPARE(respond().topics.at(0).partitions.at(0).error_code ==
+                         code(ErrorCode::listener_not_found),
+                     version >= 6);
+            request.topics->at(0).topic_id = id;
+            request.topics->push_back(request.topics->at(0));
+            QCOMPARE(respond().topics.size(), version >= 12 ? 1U : 2U);
+            QCOMPARE(respond().topics.at(0).topic_authorized_operations != not_requested, version >= 12);
+            request.topics.emplace(1).at(0).name.reset();
+            QCOMPARE(respond().topics.at(0).error_code, code(ErrorCode::invalid_request));
+            QCOMPARE(respond().topics.at(0).name.has_value(), version < 12);
+        }
+    }
+    void unregistered_fenced_and_unreachable_replicas_are_offline() {
+        Cluster cluster;
+        cluster.kill_broker(2);
+        cluster.put_topic("a", {partition_state({1, 2, 9}, 1, {1})});
+        MetadataContext context = request_context();
+        const auto respond = [&] { return metadata_response(cluster.image(), {}, context, 12).response; };
+        QCOMPARE(to_replicas(respond().topics.at(0).partitions.at(0).offline_replicas), ids({2, 9}));
+        QCOMPARE(respond().controller_id, 1);
+        context.listener = "TLS";
+        QCOMPARE(to_replicas(respond().topics.at(0).partitions.at(0).offline_replicas), ids({1, 2, 9}));
+        QVERIFY(describe_cluster(cluster.image(), {}, context).brokers.empty());
+    }
+    void a_cursor_points_into_the_requested_topics() {
+        Cluster cluster;
+        for (const char* name : {"a", "b"}) cluster.create(name, 2);
+        QCOMPARE(page(cluster, {"a"}, 9, {{"b", 0}}).topics.at(0).error_code,
+                 code(ErrorCode::invalid_request));
+        QCOMPARE(page(cluster, {"a"}, 9, {{"a", -1}}).topics.at(0).error_code,
+                 code(ErrorCode::invalid_request));
+        QCOMPARE(page(cluster, {"a"}, 9, {{"a", 1}}).topics.at(0).partitions.size(), 1U);
+        for (const int limit : {1, 2}) {
+            const auto response = page(cluster, {"a", "b"}, limit);
+            QCOMPARE(response.topics.size(), 1U);
+            QVERIFY(response.next_cursor);
+            QCOMPARE(response.next_cursor->topic_name, limit == 1 ? "a" : "b");
+        }
+    }
+    void describe_cluster_includes_authorized_operations_only_on_request() {
+        wire::DescribeClusterRequest request;
+        for (const bool wanted : {false, true}) {
+            request.include_cluster_authorized_operations = wanted;
+            QCOMPARE(describe_cluster({}, request, request_context()).cluster_authorized_operations,
+                     wanted ? all_cluster_operations : not_requested);
+        }
     }
 };
 

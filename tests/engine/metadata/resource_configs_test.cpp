@@ -95,6 +95,24 @@ private slots:
         QCOMPARE(listed(cluster, {2, 4}, 1), (Names{"4 1", "4 2", "2 t"}));
         QCOMPARE(listed(cluster, {}, 1).size(), std::size_t{7});
     }
+    void intervals_and_timeouts_are_limited_inclusively() {
+        for (const int excess : {0, 1}) {
+            for (const int ms : {45'000 - excess, 60'000 + excess})
+                QCOMPARE(!validate_group_configs({{"consumer.session.timeout.ms", std::to_string(ms)}}, {}),
+                         excess > 0);
+            for (const int ms : {100 - excess, 3'600'000 + excess})
+                QCOMPARE(!validate_client_metrics_configs({{"interval.ms", std::to_string(ms)}}), excess > 0);
+            const StaticConfig broker{
+                {"group.share.min.session.timeout.ms", "1"}}; // Heartbeats are 5 s apart.
+            QCOMPARE(!validate_group_configs({{"share.session.timeout.ms", std::to_string(5001 - excess)}},
+                                             {.static_broker = &broker}),
+                     excess > 0);
+        }
+    }
+    void a_client_pattern_is_one_known_property_and_one_expression() {
+        for (const char* pattern : {"client_id", "client_id=", "=a", "client_id=a=b", "color=a"})
+            QVERIFY2(!validate_client_metrics_configs({{"match", pattern}}), pattern);
+    }
 };
 
 RIPARIUM_TEST(ResourceConfigsTest)

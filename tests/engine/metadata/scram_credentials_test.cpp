@@ -138,6 +138,13 @@ private slots:
             QVERIFY(restored.apply(r.record, Offset(0), LeaderEpoch(1), delta));
         QVERIFY(scram_credential_of(restored, "alice", sha256));
     }
+    void the_first_error_of_a_user_is_reported() {
+        Cluster cluster;
+        wire::AlterUserScramCredentialsRequest request;
+        request.deletions = {removal("alice", 3)};
+        request.upsertions = {password("alice")};
+        QCOMPARE(alter(cluster, request), std::vector{code(kafka::ErrorCode::unsupported_sasl_mechanism)});
+    }
 };
 
 RIPARIUM_TEST(ScramCredentialsTest)

@@ -143,6 +143,38 @@ private slots:
         }
         QCOMPARE(strict.alter({{"retention.ms", "-1"}}), "");
     }
+    void a_retention_of_zero_is_a_limit() {
+        TieredController cluster, strict(StaticConfig{{std::string(msk_tiered_limits_key), "true"}});
+        QVERIFY(strict.alter({{"retention.ms", "0"}}).contains("must be at least"));
+        QVERIFY(cluster.alter({{"retention.ms", "0"}, {"local.retention.ms", "1"}}).contains("more than"));
+        QCOMPARE(
+            cluster.alter(
+                {{"retention.ms", "0"}, {"local.retention.ms", "0"}, {"remote.log.copy.disable", "true"}}),
+            "");
+    }
+
+    void the_rules_apply_only_with_tiered_storage() {
+        const StaticConfig config{{std::string(kafka_version_key), "3.6.0"},
+                                  {"log.local.retention.ms", "-1"}};
+        QVERIFY(validate_static_broker_configs(config));
+        const ClusterImage::Configs before, after{{"cleanup.policy", "compact"}};
+        QVERIFY(validate_tiering_change("t", &before, {.topic = &after, .static_broker = &config}));
+    }
+
+    void a_stored_excessive_local_retention_does_not_block_other_changes() {
+        TieredController cluster;
+        cluster.put_config(ConfigResourceType::broker, "", "log.local.retention.ms", "-1");
+        QCOMPARE(cluster.alter({{"num.io.threads", "9"}}, ""), "");
+    }
+    void msk_fixes_the_cleanup_policy_but_allows_other_changes() {
+        TieredController cluster(StaticConfig{{std::string(kafka_version_key), "3.6.0"}});
+        for (const char* ms : {"1", "2"}) QCOMPARE(cluster.alter({{"local.retention.ms", ms}}), "");
+        cluster.create("compacted", 1, 1, {{"cleanup.policy", "compact"}});
+        QVERIFY(
+            cluster.alter({{"cleanup.policy", "delete"}}, "compacted").contains("does not support altering"));
+        QVERIFY(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}, {"cleanup.policy", "compact"}})
+                    .contains("does not support altering"));
+    }
 };
 
 RIPARIUM_TEST(TieredConfigsTest)

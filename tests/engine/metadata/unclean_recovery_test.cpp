@@ -39,6 +39,14 @@ struct RecoveringCluster : Cluster {
     }
 };
 
+/// `epochs` lists each leader epoch with its start offset.
+ReplicaLogInfo reported_log(std::initializer_list<std::pair<int, int>> epochs, int end,
+                            int high_watermark = 0) {
+    std::vector<TestEpoch> entries;
+    for (const auto& [epoch, start] : epochs) entries.push_back({LeaderEpoch(epoch), Offset(start)});
+    return make_log_info({}, PartitionIndex(0), LeaderEpoch(9), entries, Offset(end), Offset(high_watermark));
+}
+
 } // namespace
 
 class UncleanRecoveryTest : public QObject {
@@ -182,6 +190,105 @@ private slots:
             make_log_info({}, PartitionIndex(0), LeaderEpoch(6), epochs, Offset(9), Offset(0));
         QCOMPARE(info.epochs.size(), std::size_t{2});
         QCOMPARE(info.epochs.back().epoch, 4);
+    }
+    void the_most_complete_log_is_chosen_in_any_assignment_order() {
+        const auto rolled_back = reported_log({{0, 0}}, 20),
+                   committed = reported_log({{0, 0}, {2, 10}}, 15, 11);
+        const struct {
+            const char* what;
+            ReplicaLogInfo winner, loser;
+            Replicas last_known_elr;
+        } cases[] = {{"longer", reported_log({{0, 0}}, 21, 21), rolled_back, {}},
+                     {"later epoch", reported_log({{1, 0}}, 5), rolled_back, {}},
+                     {"emptied by retention", reported_log({}, 21), rolled_back, ids({1, 2})},
+                     {"longer than an empty log", committed, reported_log({}, 14), ids({2})},
+                     {"extends the member", reported_log({{0, 0}, {1, 20}}, 21), rolled_back, ids({2})},
+                     {"starts after the member", reported_log({{1, 30}}, 31), rolled_back, ids({2})},
+                     {"has an epoch that the other lacks", reported_log({{0, 0}, {1, 5}}, 9),
+                      reported_log({{0, 0}, {2, 10}}, 15), ids({1})},
+                     {"proves a rollback", committed, rolled_back, ids({2})}};
+        for (const auto& c : cases)
+            for (const auto strategy : {RecoveryStrategy::balanced, RecoveryStrategy::aggressive}) {
+                std::vector<RecoveryCandidate> candidates{{BrokerId(1), &c.winner, true},
+                                                          {BrokerId(2), &c.loser, true}};
+                const PartitionInfo p{.last_known_elr = c.last_known_elr};
+                QVERIFY2(choose_recovery_leader(p, candidates, strategy).value == 1, c.what);
+                std::ranges::reverse(candidates);
+                QVERIFY2(choose_recovery_leader(p, candidates, strategy).value == 1, c.what);
+            }
+    }
+    void each_strategy_waits_for_different_replicas() {
+        const auto old = reported_log({{0, 0}}, 20), shorter = reported_log({{0, 0}}, 19),
+                   newer = reported_log({{0, 0}, {1, 10}}, 15, 15);
+        // The leader under the balanced, the aggressive and the immediate strategy.
+        const auto leaders = [](const PartitionInfo& p, std::vector<RecoveryCandidate> candidates) {
+            for (int id = 1; RecoveryCandidate & candidate : candidates) candidate.id = BrokerId(id++);
+            Replicas chosen;
+            for (const auto strategy :
+                 {RecoveryStrategy::balanced, RecoveryStrategy::aggressive, RecoveryStrategy::immediate})
+                chosen.push_back(choose_recovery_leader(p, candidates, strategy));
+            return chosen;
+        };
+        const RecoveryCandidate ready{.log = &old, .active = true}, behind{.log = &shorter, .active = true};
+        QCOMPARE(leaders({}, {{.log = &old}, ready, ready}), ids({2, 2, 2}));
+        QCOMPARE(leaders({}, {{.log = &old}, behind}), ids({-1, 2, 2}));
+        QCOMPARE(leaders({.last_known_elr = ids({2})}, {behind, ready, {.log = &newer}}), ids({-1, 2, 2}));
+        QCOMPARE(leaders({}, {ready, {.expected = true}}), ids({-1, -1, 1}));
+        QCOMPARE(leaders({}, {{}, {.active = true}}), ids({-1, 2, 2}));
+        QCOMPARE(leaders({.last_known_elr = ids({1, 2})}, {ready, {}}), ids({-1, 1, 1}));
+        QCOMPARE(leaders({.isr = ids({2})}, {ready, {.log = &old}}), ids({-1, 1, 1}));
+        QCOMPARE(leaders({.elr = ids({2})}, {ready, {.log = &old}}), ids({-1, 1, 1}));
+    }
+    void aggressive_recovery_waits_for_a_silent_broker_until_its_session_or_the_startup_grace_ends() {
+        for (const bool failover : {false, true}) {
+            Cluster cluster(2);
+            cluster.put_topic("t", {partition_state({1, 2}, -1, {})});
+            if (failover) cluster.commit(cluster.core.activate(cluster.now));
+            cluster.now += std::chrono::milliseconds(failover ? 4999 : 8999);
+            for (const int leader : {-1, 1}) {
+                cluster.heartbeat_from(1);
+                QCOMPARE(cluster.partition("t", 0).leader.value, leader);
+                cluster.now += std::chrono::milliseconds(1);
+            }
+        }
+    }
+    void only_topics_that_allow_unclean_elections_recover_without_stopped_brokers() {
+        Cluster cluster;
+        for (const char* allowed : {"true", "false"}) {
+            cluster.put_topic(allowed, {partition_state({1, 2, 3}, 3, {3})});
+            cluster.put_config(ConfigResourceType::topic, allowed, "unclean.leader.election.enable", allowed);
+        }
+        cluster.kill_broker(2);
+        cluster.heartbeat_from(3, true);
+        cluster.heartbeat_from(1);
+        QCOMPARE(cluster.partition("true", 0).leader.value, 1);
+        QCOMPARE(cluster.partition("false", 0).leader.value, -1);
+    }
+    void reports_of_another_leader_epoch_or_an_unknown_partition_are_ignored() {
+        Cluster cluster(2);
+        PartitionInfo offline = partition_state({1, 2}, -1, {});
+        offline.leader_epoch = LeaderEpoch(5);
+        const TopicId topic = cluster.put_topic("t", {offline});
+        cluster.heartbeat_from(1);
+        wire::BrokerHeartbeatRequest request;
+        request.broker_id = 2;
+        request.broker_epoch = cluster.image().broker(BrokerId(2))->epoch;
+        request.leaderless_logs.resize(2);
+        request.leaderless_logs[0].topic_id = topic;
+        for (const int epoch : {4, 5}) {
+            request.leaderless_logs[0].current_leader_epoch = epoch;
+            cluster.commit(cluster.core.heartbeat(request, cluster.now));
+            QCOMPARE(cluster.partition("t", 0).leader.value, epoch == 5 ? 1 : -1);
+        }
+    }
+    void an_eligible_replica_that_reports_its_log_is_elected_once_and_cleanly() {
+        RecoveringCluster cluster(2, "true");
+        cluster.kill_all();
+        const PartitionInfo& p = cluster.partition("orders", 0);
+        const int epoch = p.leader_epoch.value;
+        cluster.heartbeat_from(3);
+        QCOMPARE(p.leader_epoch.value, epoch + 1);
+        QVERIFY(!p.recovering);
     }
 };
 
