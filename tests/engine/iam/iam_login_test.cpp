@@ -128,6 +128,65 @@ private slots:
         for (const char* text : {"", "yesterday", "2024-13-02T03:04:05Z"})
             QVERIFY2(!iam::parse_timestamp(text), text);
     }
+
+    void each_field_of_a_login_is_checked_even_without_a_secret() {
+        auto access = std::make_shared<iam::ClusterAccess>();
+        access->arn = "arn:aws:kafka:us-east-1:000000000000:cluster/demo/1";
+        const auto log_in_with = [&](std::string_view field, std::string_view replacement) {
+            std::string message = java_payload("any");
+            message.replace(message.find(field), field.size(), replacement);
+            return iam::sasl_server(iam::msk_iam, {access, {std::string(broker_name)}, "", "id", true})
+                ->respond(base::as_bytes(message), signed_at);
+        };
+        for (const auto& [field, wrong] : {std::pair("aws4_request", "aws5_request"),
+                                           {"aws4_request", "aws4_request/x"},
+                                           {"AKIDEXAMPLE", ""},
+                                           {"T030405Z", "T03"},
+                                           {"/kafka-cluster/", "/s3/"},
+                                           {":Connect", ":ReadData"},
+                                           {"SHA256", "SHA1"},
+                                           {":\"host", ":\"date"},
+                                           {"900", "0"},
+                                           {"900", "901"}})
+            QVERIFY2(is_denied_because(log_in_with(field, wrong), "not a signed"), field);
+        QVERIFY(is_denied_because(log_in_with("2020_10_22", "1"), "signer"));
+        QVERIFY(is_denied_because(log_in_with("/us-east-1/", "/eu-west-1/"), "eu-west-1"));
+        QVERIFY(is_denied_because(log_in_with("AKID", "ASIA"), "is unknown"));
+        QVERIFY(log_in_with("900", "1").login);
+        access->arn = iam::ClusterAccess().arn; // A cluster outside the AWS API has no region.
+        QVERIFY(log_in_with("/us-east-1/", "/eu-west-1/").login);
+        access->policy = iam::Policy{{{"Closed", false, {"*"}, {"*"}}}};
+        QVERIFY(is_denied_because(log_in_with("", ""), "cluster policy: Closed"));
+    }
+
+    void an_exchange_accepts_one_login_up_to_the_limits_of_its_validity() {
+        for (const base::TimestampMs now : {signed_at - 300'000, signed_at + 900'000}) {
+            const auto server =
+                iam::sasl_server(security::oauthbearer,
+                                 {.access = std::make_shared<iam::ClusterAccess>(), .client_is_owner = true});
+            for (const bool first : {true, false})
+                QCOMPARE(server->respond(base::as_bytes(oauth_payload("any")), now).login.has_value(), first);
+        }
+    }
+
+    void requests_are_canonicalized_as_sigv4_specifies() {
+        QCOMPARE(iam::percent_encoded("/09:@AZ[`az{-._~"), "%2F09%3A%40AZ%5B%60az%7B-._~");
+        QCOMPARE(iam::percent_decoded(std::string_view("%41%4g%41", 8)), "A%4g%4");
+        QCOMPARE(iam::parse_query_string("a=x+y&&b"), (iam::Pairs{{"a", "x y"}, {"b", ""}}));
+        const iam::SignedRequest request{
+            .headers = {{"h", "a  b c"}}, .time = "20240103T000000Z", .scope = {.date = "20240102"}};
+        QVERIFY(iam::canonical_request(request).starts_with("GET\n/\n\nh:a b c\n"));
+        // A signing key is valid only on its own day.
+        QVERIFY(!iam::verify_signature(request, "secret", iam::compute_signature(request, "secret")));
+    }
+
+    void each_field_of_a_timestamp_has_its_range() {
+        QCOMPARE(iam::parse_timestamp("1999-12-31T23:59:60Z").value(),
+                 iam::parse_timestamp("2000-01-01").value());
+        for (const std::string rest : {"1", "01T25:00:00Z", "01T24:00:01Z", "01T00:60:00Z", "01T00:00:61Z",
+                                       "01T00:0:00Z", "01T00:00:00Zx"})
+            QVERIFY2(!iam::parse_timestamp("2000-01-" + rest), rest.c_str());
+    }
 };
 
 RIPARIUM_TEST(IamLoginTest)

@@ -33,9 +33,10 @@ base::TopicId unknown(const std::string&) {
 /// A minimal broker that holds partitions and serves fetches.
 struct Server {
     struct Data {
-        std::int64_t high_watermark = 0;
+        std::int64_t high_watermark = 0, log_start = 0;
         std::size_t bytes = 0; ///< Bytes available at the fetch offset.
         ErrorCode error = ErrorCode::none;
+        std::int32_t diverging_epoch = -1, read_replica = -1;
     };
     base::Rng rng{7};
     FetchSessions sessions;
@@ -56,7 +57,9 @@ struct Server {
             const Data& partition_data = data[item->key.partition];
             read.data.error_code = static_cast<std::int16_t>(partition_data.error);
             read.data.high_watermark = partition_data.high_watermark;
-            read.data.log_start_offset = 0;
+            read.data.log_start_offset = partition_data.log_start;
+            read.data.diverging_epoch.epoch = partition_data.diverging_epoch;
+            read.data.preferred_read_replica = partition_data.read_replica;
             if (partition_data.bytes > 0 && used >= max_response_bytes) {
                 read.passed_over = true;
             } else if (partition_data.bytes > 0) {
@@ -346,6 +349,84 @@ private slots:
             QCOMPARE(sent_state.topics.at(0).partitions.size(), std::size_t{1});
             QVERIFY(plan.handle_response(server.fetch(sent_state)));
         }
+    }
+    void offsets_are_reported_once_and_everything_else_until_the_client_reacts() {
+        Server server;
+        const List all{0, 1, 2, 3, 4, 5};
+        server.data[0] = {.high_watermark = -1, .log_start = -1};
+        const auto full = server.fetch(request(0, 0, all));
+        QCOMPARE(partitions_in(full), all);
+        server.data[1].log_start = 1;
+        server.data[2].diverging_epoch = 0;
+        server.data[3].read_replica = 0;
+        server.data[4].error = ErrorCode::not_leader_or_follower;
+        server.data[5].bytes = 1;
+        QCOMPARE(partitions_in(server.fetch(request(full.session_id, 1, all))), (List{1, 2, 3, 4, 5}));
+        QCOMPARE(partitions_in(server.fetch(request(full.session_id, 2, {2}, {99}))), (List{2, 3, 4, 5}));
+    }
+    void eviction_takes_a_stale_session_or_else_the_smallest_old_one() {
+        for (const bool stale : {false, true})
+            for (std::size_t victim = 0; victim < 3; ++victim) {
+                Server server({.max_sessions = 3});
+                QCOMPARE(server.fetch(request(0, 0, {})).session_id, 0);
+                List ids;
+                for (std::size_t i = 0; i < 3; ++i)
+                    ids.push_back(
+                        server.fetch(request(0, 0, i == victim ? List{1, 2} : List{1, 2, 3})).session_id);
+                server.now += FetchSessions::Options().keep;
+                QCOMPARE(server.fetch(request(0, 0, {1, 2})).session_id, 0);
+                for (const std::int32_t id : ids)
+                    if (!stale || id != ids[victim]) server.fetch(request(id, 1, {}));
+                server.now += base::Duration(1);
+                QCOMPARE(server.fetch(request(0, 0, {7})).session_id != 0, stale);
+                QCOMPARE(server.fetch(request(0, 0, {7, 8})).session_id != 0, !stale);
+                ids.erase(ids.begin() + static_cast<int>(victim));
+                QCOMPARE(server.sessions.mark(tp(1), PartitionChange::changed), ids);
+            }
+    }
+    void broker_0_evicts_a_new_consumer_session_but_not_a_new_follower_session() {
+        for (const bool before_v15 : {true, false}) {
+            Server server({.max_sessions = 1});
+            auto fetch = request(0, 0, {1});
+            server.fetch(fetch);
+            (before_v15 ? fetch.replica_id : fetch.replica_state.replica_id) = 0;
+            QVERIFY(server.fetch(fetch).session_id != 0);
+            QCOMPARE(server.fetch(fetch).session_id, 0);
+        }
+    }
+    void topics_are_kept_apart_by_id_or_by_name() {
+        Server server;
+        FetchPlan plan;
+        const std::vector<TopicPartitionId> keys{tp(0), {base::Uuid::random(server.rng), 0}};
+        for (const auto& key : keys) plan.set(key, {}, 1);
+        QVERIFY(!plan.sent_state(tp(0)));
+        auto fetch = plan.next();
+        const auto response = server.fetch(fetch, 13);
+        QCOMPARE(std::ssize(response.responses), 2);
+        for (auto& one : fetch.topics) one.topic = one.topic_id.text();
+        QCOMPARE(std::ssize(server.fetch(fetch, 12).responses), 2);
+        plan.handle_response(response);
+        for (const auto& key : keys) plan.remove(key);
+        QCOMPARE(std::ssize(plan.next().forgotten_topics_data), 2);
+    }
+    void each_fetch_has_the_next_epoch_and_lists_a_partition_once() {
+        Server server;
+        FetchPlan plan;
+        for (int epoch = 0; epoch < 3; ++epoch) {
+            plan.set(tp(0), {Offset(epoch)}, 1);
+            plan.remove(tp(0));
+            plan.set(tp(0), {}, 1);
+            const auto fetch = plan.next();
+            QCOMPARE(fetch.session_epoch, epoch);
+            QCOMPARE(std::ssize(fetch.topics.at(0).partitions), 1);
+            QVERIFY(plan.handle_response(server.fetch(fetch)));
+        }
+    }
+    void a_fetch_with_a_wrong_epoch_does_not_change_the_session() {
+        Server server;
+        const auto id = server.fetch(request(0, 0, {1})).session_id;
+        server.fetch(request(id, 9, {}, {1}));
+        QCOMPARE(server.sessions.partitions(), std::size_t{1});
     }
 };
 

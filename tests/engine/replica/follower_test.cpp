@@ -148,6 +148,39 @@ private slots:
         QCOMPARE(choose("", 5), std::nullopt);
         QCOMPARE(choose("z", 5), std::nullopt);
     }
+    void offset_out_of_range_changes_the_log_only_if_the_leaders_offsets_explain_it() {
+        struct Case {
+            int log_start, high_watermark;
+            Do what;
+        };
+        for (const Case& one :
+             {Case{3, 3, Do::nothing}, {-1, 2, Do::nothing}, {0, -1, Do::nothing}, {0, 0, Do::start_over}}) {
+            Follower follower(BrokerId(2), LeaderEpoch(5));
+            const LeaderResponse response{ErrorCode::offset_out_of_range, Offset(one.high_watermark),
+                                          Offset(one.log_start)};
+            QCOMPARE(step(log_of({1, 1, 1}), response, follower).what, one.what);
+        }
+    }
+    void end_offsets_are_compared_only_within_one_epoch() {
+        QCOMPARE(replica::truncation_point(log_of({1, 1, 1}), end(2, 2)).value, 2);
+        QCOMPARE(replica::truncation_point(log_of({1, 1, 1, 4}), end(2, 2)).value, 3);
+        QVERIFY(!replica::divergence(log_of({1}), LeaderEpoch(2), Offset(1)));
+    }
+    void a_read_replica_has_the_offset_and_the_leader_is_preferred() {
+        const std::vector<replica::Progress> rows{{BrokerId(2), false, true, Offset(9), Offset(4)},
+                                                  {BrokerId(3), false, true, Offset(8), Offset(4)},
+                                                  {BrokerId(4), false, true},
+                                                  {BrokerId(1), true, true, Offset(9)}};
+        std::vector<replica::ReplicaRack> racks{{BrokerId(2), "a"}, {BrokerId(3), "a"}, {BrokerId(4), "a"}};
+        for (int offset = 0; offset <= 10; ++offset)
+            QCOMPARE(replica::preferred_read_replica("a", Offset(offset), racks, rows)
+                         .value_or(base::no_broker)
+                         .value,
+                     offset >= 4 && offset <= 9 ? 2 : -1);
+        racks.push_back({BrokerId(1), "a"});
+        QCOMPARE(replica::preferred_read_replica("a", Offset(5), racks, rows), BrokerId(1));
+        QVERIFY(!replica::preferred_read_replica("", Offset(5), {{BrokerId(2), ""}}, rows));
+    }
 };
 
 RIPARIUM_TEST(FollowerTest)

@@ -245,6 +245,28 @@ private slots:
                      decided_by_scan(all, false, caller, operation, topic));
         }
     }
+
+    void access_to_a_resource_type_depends_on_host_operation_and_wildcard_denies() {
+        Acls acls(false, "User:admin");
+        const auto may = [&](const char* user, Op operation, const char* host = "10.0.0.1") {
+            return acls.allows_any_resource(caller_named(user, host), operation, ResourceType::topic);
+        };
+        acls.allow("alice", Op::write, "orders", PatternType::prefixed, "10.0.0.1");
+        acls.allow("bob", Op::all, "audit");
+        acls.deny("*", Op::write, "orders");
+        QVERIFY(may("alice", Op::write) && may("bob", Op::write) && may("admin", Op::write));
+        QVERIFY(!may("alice", Op::read) && !may("alice", Op::write, "10.0.0.2"));
+        acls.deny("alice", Op::all, "*");
+        QVERIFY(!may("alice", Op::write));
+        QVERIFY(parse_super_users("; ;").empty());
+    }
+
+    void alter_configs_implies_only_describe_configs() {
+        Acls acls;
+        acls.allow("alice", Op::alter_configs, "orders");
+        for (const Op operation : {Op::describe_configs, Op::read, Op::write, Op::alter})
+            QCOMPARE(acls.allows("alice", operation, "orders"), operation == Op::describe_configs);
+    }
 };
 
 RIPARIUM_TEST(AuthorizerTest)

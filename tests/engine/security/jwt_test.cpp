@@ -32,6 +32,18 @@ const std::string rsa_keys =
 const std::string ec_keys =
     R"({"keys":[{"kty":"EC","crv":"P-256","x":"f83OJ3D2xF1Bg8vub9tLe1gHMzV76e8Tus9uPHvRVEU",)"
     R"("y":"x_FEzRu9m36HLN_tue659LNpXW6pCyStikYjKIWI5a0"}]})";
+/// Signed with PS256 and the key id "a" by the Python package cryptography.
+const std::string pss_token =
+    "eyJhbGciOiJQUzI1NiIsImtpZCI6ImEifQ.eyJpc3MiOiJqb2UiLCJleHAiOjEzMDA4MTkzODB9.paBm5r-8DxIVGPJMLK9l"
+    "PVwCjNEL68XQVaJ2M8VUqxrWD5SU5j8fJ4AGgW5HB04_ZiUgEwqWRx3Cq5UgNVwRufxDkyQh5vOho2jWdo4hkRFD9J6TKxmO"
+    "AHbxyJ9kwQz6-BKBkxe78PtkXBZLx0C8eKcfw5P8SUiPrBaf3fnARkHi6jDvliqMW-g1rBpxRMOyYDZvxWo86MDxGNkt2jjD"
+    "Ljw2wUTJq7c2oXveV9vvJbqMulT6WEiIsLfv-MufkFZT7GI6FkHCJPvUmtE23jq9hhIrfPFYPve3t-7p2A-N0HDZgtVD1Tma"
+    "cuVVYXJInhK4upeYgvkJtwKqzv74SfODyw";
+const std::string pss_modulus =
+    "5MLD0xfiM688ZzefQE7WCZjmTqUDns_8TxmZYFeKWKbHi7287dEiua57BmOKlujo5T0tITTnQerNtio5pHTinoIvtPuG8uyn"
+    "ySXzPT0VWlt1ATGFl_KKkDjt_lvWn7WO1wMLiSwUoJ3oArZ2lHlpYwg01ueIwvV9eBcx5CfWt9oDiCVm7wYbyb5gGYh4wzlH"
+    "Enaq9GeNa3-uasohX_UPJ9f7DiwHeISQut9nuW1zNDcvVYA4Is5RBd79JZE0NKdqpCYHefL0HTpJflKSWGQcShkt43Yyzmd2"
+    "Rag7b5XBoOI7Hke9lyBE-2RF2N9R7myk2irWxWFP5mnpuG2AWp2-rw";
 constexpr base::TimestampMs in_time = 1'300'819'380'000 - 1000, too_late = 1'300'819'380'000 + 30'000;
 
 std::string base64_unpadded(std::string text) {
@@ -133,6 +145,49 @@ private slots:
                                  R"({"keys":[{"kty":"EC","crv":"P-256","x":"AAAA","y":"AAAA"}]})",
                                  R"({"keys":[{"kty":"RSA","n":"AAAA","e":"AQAB"}]})"})
             QVERIFY2(!check_jwks(text), text);
+    }
+
+    void only_the_signing_key_with_the_tokens_key_id_is_used() {
+        const auto is_valid = [](const char* id, const char* use) {
+            const auto keys = fmt::format(
+                R"({{"keys":[7,{{"kid":"a"}},{{"kty":"RSA","e":"AQAB","n":"{}","kid":"{}","use":"{}"}}]}})",
+                pss_modulus, id, use);
+            return check_jwks(keys) && validate_jwt(pss_token, issued_with(keys), in_time);
+        };
+        QVERIFY(is_valid("a", "sig") && !is_valid("b", "sig") && !is_valid("a", "enc"));
+        const auto named = std::string(ec_keys).insert(10, R"("kid":"b",)");
+        QVERIFY(validate_jwt(ec_token, issued_with(named), in_time)); // This token names no key.
+    }
+
+    void a_key_with_a_damaged_member_is_rejected() {
+        for (const std::string_view member : {"AQAB", "ofgW", "P-256", "f83O", "x_FE"}) {
+            std::string keys = rsa_keys.find(member) != rsa_keys.npos ? rsa_keys : ec_keys;
+            QVERIFY2(!check_jwks(keys.replace(keys.find(member), 1, "!")), keys.c_str());
+        }
+        QVERIFY(!check_jwks(std::string(ec_keys).replace(ec_keys.find("f83O"), 1, "A"))); // Not on the curve.
+    }
+
+    void a_signature_in_the_wrong_form_is_rejected() {
+        const std::string body = ec_token.substr(0, ec_token.rfind('.') + 1),
+                          claims = R"({"sub":"dev","iss":"joe","exp":1300819380})";
+        auto padded = base::from_base64(ec_token.substr(body.size())).value();
+        padded.insert(padded.begin() + 32, 0);
+        for (const std::string& token :
+             {body + "!", body + base::to_base64(padded), unsigned_token(claims) + "AAAA",
+              unsigned_token(claims, R"({"alg":"ES256"})"), unsigned_token(claims, "[]")})
+            QVERIFY2(!validate_jwt(token, issued_with(ec_keys), in_time) && !validate_jwt(token, {}, in_time),
+                     token.c_str());
+    }
+
+    void a_token_is_valid_from_its_start_minus_the_clock_skew() {
+        const auto token = unsigned_token(R"({"sub":"dev","nbf":31,"exp":1e12,"aud":[7,"kafka"]})");
+        QVERIFY(validate_jwt(token, {.audiences = {"kafka"}}, 1000) && !validate_jwt(token, {}, 999));
+        QVERIFY(validate_jwt(unsigned_token(R"({"sub":"dev","exp":0})"), {}, 0));
+        QVERIFY(!validate_jwt(unsigned_token(R"({"sub":"dev","exp":-1})"), {}, 0));
+    }
+
+    void an_expiry_in_milliseconds_is_rejected() {
+        QVERIFY(!validate_jwt(unsigned_token(R"({"sub":"dev","exp":1300819380000})"), {}, in_time));
     }
 };
 

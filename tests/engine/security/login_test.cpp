@@ -153,6 +153,16 @@ private slots:
         QCOMPARE(failed.wait("10.0.0.2", "alice", 10s, now).count(), base::Duration(10s).count());
         QCOMPARE(failed.wait("10.0.0.2", "carol", 0ms, now).count(), 0);
     }
+
+    void a_full_table_of_failures_still_tracks_its_users_separately() {
+        FailedLogins failed;
+        const base::Duration first = std::chrono::milliseconds(1);
+        for (int user = 0; user < 1000; ++user) failed.wait("host", std::to_string(user), first, {});
+        const base::Instant last_moment{FailedLogins::remembered};
+        QCOMPARE(failed.wait("host", "0", first, last_moment), 2 * first);
+        QCOMPARE(failed.wait("host", "new", first, last_moment), first);
+        QCOMPARE(failed.wait("host", "another", first, last_moment), 2 * first);
+    }
 };
 
 RIPARIUM_TEST(LoginTest)

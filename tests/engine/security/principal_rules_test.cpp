@@ -83,6 +83,15 @@ private slots:
         QCOMPARE(mapped_principal_name("RULE:^(a+)+(b+)+(a|aa)+$/$1/", std::string(3000, 'a') + "c"),
                  "(none)");
     }
+
+    void character_classes_and_group_numbers_end_where_they_do_in_java() {
+        QCOMPARE(mapped_principal_name("\tRULE:.+/$0/L\r", "@AZ[`az{"), "@az[`az{");
+        QCOMPARE(mapped_principal_name("RULE:.+/$0/U", "@AZ[`az{"), "@AZ[`AZ{");
+        QCOMPARE(mapped_principal_name("\bDEFAULT", "a"), "(wrong)");
+        QCOMPARE(mapped_principal_name("RULE:(a)()()()()()()()(b)(c)/$9:$10-$11/", "abc"), "b:c-a1");
+        QCOMPARE(mapped_principal_name("RULE:(a)/$02/", "a"), "a2");
+        QCOMPARE(mapped_principal_name("RULE:(a)/$x/", "a"), "(wrong)");
+    }
 };
 
 RIPARIUM_TEST(PrincipalRulesTest)

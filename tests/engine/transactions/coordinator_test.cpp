@@ -1,54 +1,10 @@
 #include "rig.h"
 #include "support/test_program.h"
 
-/// Compares a formatted response or transaction state with the expected text.
-#define COMPARE_TEXT(actual, text) QCOMPARE(QString::fromStdString(actual), QString(text))
-
 using namespace test;
 using std::chrono::hours;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
-
-namespace {
-
-/// An application with the transactional id "copy" that writes to orders-0 and orders-1.
-struct TransactionalAppFixture : TxnCoordinatorFixture {
-    Producer me = producer("copy");
-
-    Producer with_epoch(int epoch) const { return {me.id, static_cast<std::int16_t>(epoch)}; }
-    Token request_begin(const Producer& by, std::int16_t version = 0) {
-        return add("copy", by, {{"orders", 0}, {"orders", 1}}, version);
-    }
-    std::string begin(std::int16_t version = 0) { return response(request_begin(me, version)); }
-    std::string end(const Producer& by, bool committed, std::int16_t version = 0) {
-        return response(TxnCoordinatorFixture::end("copy", by, committed, version));
-    }
-    std::string commit(std::int16_t version = 0) { return end(me, true, version); }
-    std::string abort(std::int16_t version = 0) { return end(me, false, version); }
-    std::string state() const { return TxnCoordinatorFixture::state("copy"); }
-    /// While off, marker writes stay pending.
-    void set_markers_arrive(bool on) {
-        marks = on;
-        if (on) mark();
-        perform();
-    }
-    /// While off, appends to the transaction log stay pending.
-    void set_log_commits(bool on) {
-        commits = on;
-        if (on) TxnCoordinatorFixture::commit();
-        perform();
-    }
-    void fail_pending_appends() {
-        TxnCoordinatorFixture::commit(ErrorCode::not_enough_replicas);
-        perform();
-    }
-    /// Reinitializes the transactional id until its producer epoch is exhausted.
-    void exhaust_epochs() {
-        while (me.epoch < Transaction::last_epoch) me = producer("copy");
-    }
-};
-
-} // namespace
 
 class CoordinatorTest : public QObject {
     Q_OBJECT

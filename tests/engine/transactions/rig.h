@@ -7,6 +7,9 @@
 #include <fmt/format.h>
 #include <map>
 
+/// Compares a formatted response or transaction state with the expected text.
+#define COMPARE_TEXT(actual, text) QCOMPARE(QString::fromStdString(actual), QString(text))
+
 namespace test {
 
 using namespace transactions;
@@ -111,6 +114,47 @@ struct TxnCoordinatorFixture {
         for (const auto& [topic, partition] : found->partitions)
             text += fmt::format(" {}-{}", topic, partition);
         return text;
+    }
+};
+
+/// An application with the transactional id "copy" that writes to orders-0 and orders-1.
+struct TransactionalAppFixture : TxnCoordinatorFixture {
+    Producer me = producer("copy");
+
+    Producer with_epoch(int epoch) const { return {me.id, static_cast<std::int16_t>(epoch)}; }
+    Token request_begin(const Producer& by, std::int16_t version = 0) {
+        return add("copy", by, {{"orders", 0}, {"orders", 1}}, version);
+    }
+    std::string begin(std::int16_t version = 0) { return response(request_begin(me, version)); }
+    std::string end(const Producer& by, bool committed, std::int16_t version = 0) {
+        return response(TxnCoordinatorFixture::end("copy", by, committed, version));
+    }
+    std::string commit(std::int16_t version = 0) { return end(me, true, version); }
+    std::string abort(std::int16_t version = 0) { return end(me, false, version); }
+    std::string state() const { return TxnCoordinatorFixture::state("copy"); }
+    /// While off, marker writes stay pending.
+    void set_markers_arrive(bool on) {
+        marks = on;
+        if (on) mark();
+        perform();
+    }
+    /// While off, appends to the transaction log stay pending.
+    void set_log_commits(bool on) {
+        commits = on;
+        if (on) TxnCoordinatorFixture::commit();
+        perform();
+    }
+    void fail_pending_appends() {
+        TxnCoordinatorFixture::commit(ErrorCode::not_enough_replicas);
+        perform();
+    }
+    /// Reinitializes the transactional id with the last epoch. A log record skips the epochs in between.
+    void exhaust_epochs() {
+        Transaction skipped = *core->find("copy");
+        skipped.producer_epoch = Transaction::last_epoch - 1;
+        log.push_back({encode_key("copy"), encode_value(skipped)});
+        move();
+        me = producer("copy");
     }
 };
 
