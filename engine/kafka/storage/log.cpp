@@ -193,7 +193,10 @@ Result<> Log::write_groups(std::size_t& written) {
     while (written < staged_.size()) {
         std::size_t end = written + 1;
         while (end < staged_.size() && !staged_[end].roll_before) ++end;
-        if (staged_[written].roll_before) roll();
+        if (staged_[written].roll_before) {
+            if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved;
+            roll();
+        }
         if (auto done = write_run({staged_.data() + written, end - written}); !done) return done;
         written = end;
     }
@@ -282,7 +285,6 @@ void Log::roll() {
         base::log::warn("storage", "{}", written.error().detail);
     active().unload_index();
     add_unsynced_indexes();
-    write_aborted(segments_.size() - 1);
     segments_.push_back(std::make_unique<Segment>(disk_, folder_, log_end_offset_, 0, clock_.wall_ms()));
     snapshot_due_ = true;
     if (tiering_) tiering_->on_rolled();
@@ -291,13 +293,15 @@ void Log::roll() {
     files_.used();
 }
 
-void Log::write_aborted(std::size_t segment) {
+Result<> Log::write_aborted(std::size_t segment) {
     const auto bytes = aborted_.encode(segments_[segment]->base_offset(), end_of(segment));
-    if (bytes.empty()) return;
+    if (bytes.empty()) return {};
     const fs::path path = segments_[segment]->path(".txnindex");
-    if (auto written = replace_file(disk_, path, bytes, false); !written)
-        base::log::warn("storage", "{}", written.error().detail);
     add_unsynced_file(path);
+    // Recovery usually finds the file intact, and must then succeed on a full disk.
+    if (disk_.exists(path))
+        if (const auto stored = read_file(disk_, path); stored && *stored == bytes) return {};
+    return replace_file(disk_, path, bytes, false);
 }
 
 void Log::add_unsynced_file(fs::path path) {
@@ -426,9 +430,9 @@ Result<FlushJob::Mark> Log::close_unsynced() {
     if (!folder_created_) return mark;
     active().trim();
     if (!active().has_index_files()) {
+        if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved.error();
         if (auto written = active().write_index(); !written) return written.error();
         add_unsynced_indexes();
-        write_aborted(segments_.size() - 1);
     }
     write_snapshot();
     if (epochs_unwritten_) {

@@ -222,8 +222,9 @@ private:
     Result<> write_run(std::span<const Staged> run);
     void drop_staged(std::size_t written);
     void index_if_aborted(const std::optional<EndedTransaction>& ended);
-    /// Writes the .txnindex of a closed or closing segment, if it has aborted transactions.
-    void write_aborted(std::size_t segment);
+    /// Writes the .txnindex of a closed or closing segment, if it has aborted transactions. A missing file
+    /// means that there are none, so the segment must not be closed after a failure.
+    Result<> write_aborted(std::size_t segment);
     void roll();
     Result<> write_epochs();
     void write_snapshot();

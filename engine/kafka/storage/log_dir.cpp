@@ -99,8 +99,11 @@ Result<> LogDir::find_partitions() {
     for (const DirectoryEntry& entry : *entries) {
         if (!entry.directory) continue;
         if (entry.name.ends_with("-delete")) leftovers_.push_back(folder_ / entry.name);
-        if (const auto partition = TopicPartition::parse(entry.name))
-            found_.push_back({*partition, topic_id_in(*partition)});
+        const auto partition = TopicPartition::parse(entry.name);
+        if (!partition) continue;
+        const auto id = topic_id_in(*partition);
+        if (!id) return id.error();
+        found_.push_back({*partition, *id});
     }
     std::sort(found_.begin(), found_.end(),
               [](const auto& a, const auto& b) { return a.partition < b.partition; });
@@ -137,8 +140,10 @@ DiskWork LogDir::pending_deletions_job() {
     };
 }
 
-std::optional<base::TopicId> LogDir::topic_id_in(const TopicPartition& partition) const {
-    const auto bytes = read_file(disk_, folder_of(partition) / partition_metadata_file, 4096);
+Result<std::optional<base::TopicId>> LogDir::topic_id_in(const TopicPartition& partition) const {
+    const fs::path path = folder_of(partition) / partition_metadata_file;
+    const auto bytes = read_file(disk_, path);
+    if (!bytes && disk_.exists(path)) return bytes.error();
     return bytes ? decode_partition_metadata(base::as_text(*bytes)) : std::nullopt;
 }
 
@@ -167,12 +172,13 @@ Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, b
     bool ours = there;
     if (there && !topic_id.is_zero()) {
         const auto known = topic_id_in(partition);
-        if (known && *known != topic_id) {
+        if (!known) return known.error();
+        if (*known && **known != topic_id) {
             base::log::warn("storage", "{} belongs to another topic of that name and is marked as stray",
                             folder.string());
             if (auto moved = set_aside(partition); !moved) return moved.error();
             ours = false;
-        } else if (!known) {
+        } else if (!*known) {
             if (auto saved = claim(partition, topic_id); !saved) return saved.error();
         }
     }

@@ -109,7 +109,7 @@ private:
     Result<> find_partitions();
     Result<> consume_clean_shutdown_file();
     void check_no_data_loss(const TopicPartition& partition, Offset end);
-    std::optional<base::TopicId> topic_id_in(const TopicPartition& partition) const;
+    Result<std::optional<base::TopicId>> topic_id_in(const TopicPartition& partition) const;
     fs::path unique_folder_name(const TopicPartition& partition, std::string_view suffix);
     /// Renames a deleted partition's folder now if that is still pending.
     void finish_removal(const TopicPartition& partition);

@@ -176,7 +176,7 @@ Result<> Log::recover(bool clean, bool epochs_known) {
     if (auto rebuilt = rebuild_producers(clean && !recovery_.scanned); !rebuilt) return rebuilt;
     if (untrusted_from_)
         for (std::size_t i = segment_holding(*untrusted_from_); i + 1 < segments_.size(); ++i)
-            write_aborted(i);
+            if (auto saved = write_aborted(i); !saved) return saved;
     untrusted_from_.reset();
     return {};
 }

@@ -81,6 +81,8 @@ Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
 }
 
 Result<> Log::roll_for_retention() {
+    // Without a remote tier the segment is deleted next, which a full disk must not prevent.
+    if (auto saved = write_aborted(segments_.size() - 1); !saved && config_.remote_storage) return saved;
     roll();
     tail_ = current_tail();
     // Create the new segment before deleting the others, because its name preserves the next offset.
@@ -144,13 +146,15 @@ Result<> Log::truncate_to(Offset offset) {
     if (offset < first || (offset == first && !has_remote_part()))
         return truncate_fully_and_start_at(std::min(offset, log_start_offset_));
     if (tiering_) tiering_->on_segments_changing();
+    // A retry cannot complete a partial truncation. An error therefore fails the log, and recovery repairs
+    // it.
     const std::size_t kept = segment_holding(offset);
     auto dropped = delete_segments(kept + 1, segments_.size() - kept - 1);
-    if (!dropped) return dropped.error();
+    if (!dropped) return fail(dropped.error());
     if (*dropped) (*dropped)();
     Segment& segment = active();
     const auto place = segment.find(offset, config_);
-    if (!place) return place.error();
+    if (!place) return fail(place.error());
     const Offset end = *place ? std::min(offset, Offset((*place)->header.base_offset)) : offset;
     if (has_gaps_ && follows_gap(segment, end, config_))
         if (auto removed = disk_.remove(folder_ / contiguous_file); !removed) return fail(removed.error());
@@ -160,24 +164,23 @@ Result<> Log::truncate_to(Offset offset) {
         segment.remove_index_files();
         if (auto cut = segment.truncate((*place)->position); !cut) return fail(cut.error());
         segment.forget_index();
-        if (const auto rebuilt = segment.index(config_); !rebuilt) return rebuilt.error();
+        if (const auto rebuilt = segment.index(config_); !rebuilt) return fail(rebuilt.error());
     }
     next_offset_ = log_end_offset_ = end;
     recovery_point_ = std::min(recovery_point_, log_end_offset_);
     cleaned_to_ = std::min(cleaned_to_, log_end_offset_);
     log_start_offset_ = std::min(log_start_offset_, log_end_offset_);
     tail_ = current_tail();
-    if (epochs_.truncate_from_end(log_end_offset_)) {
-        if (auto saved = write_epochs(); !saved) return saved;
-    }
-    return rebuild_producers(false);
+    if (epochs_.truncate_from_end(log_end_offset_)) epochs_unwritten_ = true;
+    if (auto rebuilt = rebuild_producers(false); !rebuilt) return fail(rebuilt.error());
+    return epochs_unwritten_ ? write_epochs() : Result<>();
 }
 
 Result<> Log::truncate_fully_and_start_at(Offset offset) {
     RIPARIUM_ASSERT(staged_.empty(), "truncation happens between turns");
     if (tiering_) tiering_->on_segments_changing();
     auto dropped = delete_segments(0, segments_.size());
-    if (!dropped) return dropped.error();
+    if (!dropped) return fail(dropped.error());
     if (*dropped) (*dropped)();
     // The checkpoint goes after the segments. Without it, a remaining segment would pass for the log's start.
     const auto removed = tiering_ ? tiering_->remove_checkpoint() : Result<>();
@@ -198,7 +201,7 @@ Result<> Log::start_empty_at(Offset offset) {
     tail_ = current_tail();
     for (const Offset snapshot : std::exchange(snapshots_, {})) {
         if (auto removed = disk_.remove(folder_ / offset_file_name(snapshot, ".snapshot")); !removed)
-            return removed;
+            return fail(removed.error());
     }
     if (folder_created_) {
         if (const auto made = active().file(); !made) return made.error();

@@ -132,7 +132,10 @@ Result<> Segment::rebuild_index(const LogConfig& config) {
     BatchScanner scanner(*opened, 0, size_, BatchScanner::Read::headers);
     for (;;) {
         const auto step = scanner.next();
-        if (!step) return step.error();
+        if (!step) {
+            forget_index(); // Retention would trust the largest timestamp of a partial index.
+            return step.error();
+        }
         if (*step != BatchScanner::Step::batch) break;
         index_batch(scanner.header(), scanner.position(), config, modified);
     }
