@@ -139,10 +139,12 @@ void Coordinator::tick(const Now& now) {
 }
 
 void Coordinator::resign() {
-    for (auto& [id, writing] : writing_)
+    for (auto& [id, writing] : writing_) {
+        if (writing.on_resign) writing.on_resign();
         if (writing.answer)
             respond(writing.answer->token,
                     with_result(std::move(writing.answer->response), ErrorCode::not_leader_or_follower));
+    }
     writing_.clear();
     for (auto& [id, group] : groups_) {
         if (group->consumers) refuse_all(*group->consumers, ErrorCode::not_coordinator);

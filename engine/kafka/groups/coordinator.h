@@ -105,6 +105,7 @@ private:
         OnStored then;
         std::optional<OutgoingResponse> answer; ///< Sent when the append is committed.
         base::Instant deadline = base::Instant::max();
+        std::function<void()> on_resign{}; ///< Refuses a request that only `then` would answer.
     };
     struct OffsetKey {
         std::string topic;

@@ -265,6 +265,8 @@ void Coordinator::delete_group(const Now& now, Token token, const std::string& g
     const Group* group = find(group_id);
     if (!group || group->removing) return respond(token, Deleted{ErrorCode::group_id_not_found});
     if (!group->is_empty()) return respond(token, Deleted{ErrorCode::non_empty_group});
+    // The tombstones would miss an offset that is still being written. Clients retry on this error.
+    if (group->writing > 0) return respond(token, Deleted{ErrorCode::coordinator_load_in_progress});
     std::vector<OffsetKey> all;
     const auto collect = [&](const Group::Offsets& offsets) {
         for (const auto& [topic, partitions] : offsets)

@@ -373,9 +373,11 @@ void Coordinator::sync(const Now& now, const Caller& caller, const wire::SyncGro
         extend_session(now, member);
         return respond(caller.token, assigned(*group, member));
     }
-    if (member.sync) refuse_sync(*member.sync, ErrorCode::rebalance_in_progress); // A retry.
-    member.sync = caller.token;
-    if (group->is_leader(member.id)) assign(now, *group, request);
+    // A retry waits for the assignments that are being written. Its own would differ from what members get.
+    if (const auto earlier = std::exchange(member.sync, caller.token))
+        refuse_sync(*earlier, ErrorCode::rebalance_in_progress);
+    else if (group->is_leader(member.id))
+        assign(now, *group, request);
     verify();
 }
 

@@ -116,8 +116,11 @@ private slots:
         GroupFixture group;
         group.commit(5);
         group.auto_commit_appends = false;
-        const auto requests = {group.commit(6), group.delete_offset("t"), group.delete_group()};
+        const auto requests = {group.commit(6), group.delete_offset("t")};
         group.settle(ErrorCode::not_enough_replicas);
+        const auto deletion = group.delete_group();
+        group.settle(ErrorCode::not_enough_replicas);
+        QCOMPARE(group.error_of(deletion), ErrorCode::coordinator_not_available);
         for (const auto token : requests)
             QCOMPARE(group.error_of(token), ErrorCode::coordinator_not_available);
         QCOMPARE(group.committed(), 5);

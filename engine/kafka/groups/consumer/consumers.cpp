@@ -79,7 +79,8 @@ void Coordinator::refuse(const ConsumerSessions::PendingRequest& pending, const 
 void Coordinator::refuse_all(ConsumerSessions& consumers, ErrorCode code) {
     for (OutgoingResponse& reply : std::exchange(consumers.responses, {}))
         respond(reply.token, with_result(std::move(reply.response), code));
-    for (const auto& pending : std::exchange(consumers.waiting, {})) refuse(pending, Error(code));
+    for (const auto& pending : std::exchange(consumers.waiting, {}))
+        refuse(pending, Error(client_error_for_append(code)));
 }
 
 void Coordinator::configure(const std::string& group, const GroupOverrides& own) {

@@ -237,6 +237,9 @@ void Coordinator::join_consumers(const Now& now, const Caller& caller, const wir
             return refuse_join(caller, request.member_id, client_error_for_append(code));
         join(then, caller, request);
     });
+    writing_.rbegin()->second.on_resign = [this, caller, member = request.member_id] {
+        refuse_join(caller, member, ErrorCode::not_coordinator);
+    };
 }
 
 ErrorCode Coordinator::check_classic(const Group& group, const std::string& id,

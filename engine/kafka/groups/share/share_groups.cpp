@@ -152,7 +152,7 @@ void ShareGroups::call(PendingCall calling) {
 
 void ShareGroups::called(const Now& now, std::uint64_t id, const Codes& codes) {
     const auto ended = pending_calls_.extract(id);
-    if (!ended.empty()) ended.mapped().then(now, codes);
+    if (!ended.empty()) ended.mapped().then(now, codes, ended.mapped().requester);
 }
 
 void ShareGroups::respond(const Requester& requester, CoordinatorResponse response) {
@@ -170,7 +170,9 @@ void ShareGroups::refuse_all(Sessions& sessions, ErrorCode code) {
         refuse(next.requester, code);
         next.requester.token = 0;
     }
-    for (const Task& task : std::exchange(sessions.waiting, {})) refuse(task.requester, code);
+    // The coordinator's own tasks stay, because no client would retry them.
+    for (const Task& task : sessions.waiting) refuse(task.requester, code);
+    std::erase_if(sessions.waiting, [](const Task& task) { return task.requester.token != 0; });
 }
 
 void ShareGroups::drop_if_unused(const std::string& group) {
@@ -220,16 +222,18 @@ void ShareGroups::initialize_missing(const std::string& group, Sessions& session
     for (const auto& [topic, indexes] : missing)
         sessions.initializing[topic].insert(indexes.begin(), indexes.end());
     const ShareCall call{0, true, group, steps.group().epoch(), to_call_partitions(missing)};
-    const auto then = [this, group, partitions = call.partitions](const Now& at, const Codes& codes) {
-        const auto found = groups_.find(group);
-        if (found == groups_.end()) return;
+    const auto then = [this, group, partitions = call.partitions](const Now& at, const Codes& codes,
+                                                                  const Requester&) {
+        if (!groups_.contains(group)) return;
         Partitions good, bad;
         for (std::size_t i = 0; i < partitions.size(); ++i) {
             const auto& entry = partitions[i];
             (codes[i] == ErrorCode::none ? good : bad)[entry.topic].insert(entry.index);
-            found->second->initializing[entry.topic].erase(entry.index);
         }
-        submit(at, group, {{}, [good, bad](Sessions&, ShareSteps& next) {
+        submit(at, group, {{}, [good, bad, partitions](Sessions& current, ShareSteps& next) {
+                               // Not earlier: a queued heartbeat would initialize them again.
+                               for (const auto& entry : partitions)
+                                   current.initializing[entry.topic].erase(entry.index);
                                if (!good.empty()) next.mark_initialized(good);
                                if (!bad.empty()) next.initialization_failed(bad);
                                return std::optional<CoordinatorResponse>();

@@ -97,11 +97,10 @@ private:
         Token token = 0;           ///< 0 if no client waits.
         CoordinatorResponse blank; ///< An empty response of the expected type.
     };
-    using CallCallback = std::function<void(const Now& now, const Codes& codes)>;
     /// A call that is sent once the preceding records are committed.
     struct PendingCall {
         ShareCall call;
-        CallCallback then;
+        std::function<void(const Now& now, const Codes& codes, const Requester& waiting)> then;
         Requester requester;
     };
     struct Sessions;

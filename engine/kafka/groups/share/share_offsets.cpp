@@ -84,7 +84,8 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
         }
         if (call.partitions.empty()) return response;
         steps.request_init(wanted);
-        const auto then = [this, requester, response, call](const Now& at, const Codes& codes) {
+        const auto then = [this, response, call](const Now& at, const Codes& codes,
+                                                 const Requester& waiting) {
             Response reply = response;
             Partitions good, bad;
             for (std::size_t i = 0; i < call.partitions.size(); ++i) {
@@ -96,7 +97,7 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                         if (topic.topic_id == target.topic && row.partition_index == target.index)
                             set_row_error(row, codes[i]);
             }
-            submit(at, call.group, {requester, [good, bad, reply](Sessions&, ShareSteps& next) {
+            submit(at, call.group, {waiting, [good, bad, reply](Sessions&, ShareSteps& next) {
                                         next.mark_initialized(good);
                                         next.initialization_failed(bad);
                                         return std::optional<CoordinatorResponse>(reply);
@@ -139,13 +140,14 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
             steps.request_deletion(topic->id);
         }
         if (call.partitions.empty()) return response;
-        const auto then = [this, requester, response, call](const Now& at, const Codes& codes) {
+        const auto then = [this, response, call](const Now& at, const Codes& codes,
+                                                 const Requester& waiting) {
             Response reply = response;
             for (std::size_t i = 0; i < codes.size(); ++i)
                 for (auto& row : reply.responses)
                     if (codes[i] != ErrorCode::none && row.topic_id == call.partitions[i].topic)
                         set_row_error(row, codes[i]);
-            submit(at, call.group, {requester, [reply](Sessions&, ShareSteps& next) {
+            submit(at, call.group, {waiting, [reply](Sessions&, ShareSteps& next) {
                                         for (const auto& row : reply.responses)
                                             if (row.error_code == 0) next.mark_deleted(row.topic_id);
                                         return std::optional<CoordinatorResponse>(reply);
@@ -180,10 +182,10 @@ void ShareGroups::delete_group(const Now& now, Token token, const std::string& g
             steps.write_tombstones();
             return Deleted{};
         }
-        const auto then = [this, requester, group](const Now& at, const Codes& codes) {
+        const auto then = [this, group](const Now& at, const Codes& codes, const Requester& waiting) {
             const auto failed = std::ranges::find_if(codes, [](ErrorCode c) { return c != ErrorCode::none; });
-            if (failed != codes.end()) return respond(requester, Deleted{*failed});
-            write_tombstones(at, group, requester);
+            if (failed != codes.end()) return respond(waiting, Deleted{*failed});
+            write_tombstones(at, group, waiting);
         };
         sessions.calls.push_back({call, then, requester});
         return std::nullopt;
