@@ -14,7 +14,7 @@ void split_token_principal(const std::string& principal, std::string& type, std:
 }
 
 bool matches_token_owners(const DelegationTokenRecord& token, const std::set<std::string>& owners) {
-    return owners.contains(token.owner) ||
+    return owners.contains(token.owner) || owners.contains(token.requester) ||
            std::ranges::any_of(token.renewers,
                                [&](const std::string& renewer) { return owners.contains(renewer); });
 }
@@ -40,7 +40,8 @@ describe_delegation_tokens(const ClusterImage& image, const wire::DescribeDelega
             owners.insert(owner.principal_type + ":" + owner.principal_name);
     for (const auto& [id, token] : image.tokens()) {
         if (request.owners && !matches_token_owners(token, owners)) continue;
-        if (!owns_or_renews(token, caller.principal) && may_see && !may_see(token)) continue;
+        const bool is_own = token.requester == caller.principal || owns_or_renews(token, caller.principal);
+        if (!is_own && may_see && !may_see(token)) continue;
         auto& described = response.tokens.emplace_back();
         split_token_principal(token.owner, described.principal_type, described.principal_name);
         split_token_principal(token.requester, described.token_requester_principal_type,

@@ -133,6 +133,14 @@ private slots:
         QVERIFY(!validate_static_broker_configs({{"listener.name.a.max.connections", "x"}}));
         QVERIFY(!validate_topic_configs({{"listener.name.a.retention.ms", "1"}}));
     }
+
+    void whitespace_around_a_value_is_ignored() {
+        const ClusterImage::Configs topic{{"compression.type", "gzip "},
+                                          {"message.timestamp.type", " LogAppendTime"}};
+        QVERIFY(validate_topic_configs(topic));
+        const auto config = effective_topic_config({.topic = &topic});
+        QCOMPARE(int(config.log_append_time) + int(config.compression_type == CompressionType::gzip), 2);
+    }
 };
 
 RIPARIUM_TEST(ConfigParsingTest)

@@ -150,6 +150,21 @@ private slots:
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
         QVERIFY(cluster.delta.changed_configs.empty());
     }
+
+    void disabling_elr_does_not_elect_a_replica_that_lost_its_log() {
+        Cluster cluster(2, {{"unclean.leader.election.enable", "false"}}, 2);
+        cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
+        cluster.logs[1] = {{{LeaderEpoch(0), Offset(0)}}, Offset(600), Offset(600)};
+        for (const int id : {1, 2}) cluster.kill_broker(id);
+        cluster.start_broker(2, 2); // Its log is empty.
+        cluster.register_broker(1, 2);
+        QCOMPARE(cluster.partition("t", 0).leader.value, -1);
+        wire::UpdateFeaturesRequest request;
+        request.feature_updates.emplace_back().feature = elr_feature;
+        request.feature_updates[0].upgrade_type = 2; // A safe downgrade.
+        cluster.commit(cluster.core.update_features(request));
+        QVERIFY(cluster.partition("t", 0).leader.value != 2);
+    }
 };
 
 RIPARIUM_TEST(ControllerFeaturesTest)

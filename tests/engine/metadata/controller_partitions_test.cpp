@@ -233,6 +233,19 @@ private slots:
         QCOMPARE(cluster.alter_isr("t", 0, {1, 2}), 0);
         QCOMPARE(cluster.partition("t", 0).last_known_elr, ids({3}));
     }
+
+    void a_partition_repeated_in_two_topic_entries_is_changed_once() {
+        Cluster cluster(3, {}, 2);
+        wire::AlterPartitionRequest request;
+        request.broker_id = 1;
+        request.broker_epoch = cluster.image().broker(BrokerId(1))->epoch;
+        request.topics.emplace_back().topic_id =
+            cluster.put_topic("t", {partition_state({1, 2, 3}, 1, {1, 2, 3})});
+        request.topics[0].partitions.emplace_back().new_isr = {1};
+        request.topics.push_back(request.topics[0]);
+        request.topics[1].partitions[0].new_isr = {1, 2};
+        QCOMPARE(cluster.core.alter_partition(request, 2).records.size(), 1U);
+    }
 };
 
 RIPARIUM_TEST(ControllerPartitionsTest)

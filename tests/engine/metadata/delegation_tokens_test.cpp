@@ -185,6 +185,19 @@ private slots:
         QVERIFY(!cluster.image().tokens().contains(first.token_id));
         QCOMPARE(renew(cluster, second.hmac, request_by("alice", token_start + token_day)), 0);
     }
+
+    void the_requester_of_a_token_can_describe_it() {
+        Cluster cluster(0);
+        const TokenRequestContext caller{"User:scheduler", 1,
+                                         [](const std::string&) { return std::vector<base::Byte>{1}; }};
+        wire::CreateDelegationTokenRequest request;
+        request.owner_principal_type = "User";
+        request.owner_principal_name = "alice";
+        QCOMPARE(cluster.commit(cluster.core.create_token(request, caller)).error_code, 0);
+        QCOMPARE(describe_delegation_tokens(cluster.image(), {}, caller, [](const auto&) { return false; })
+                     .tokens.size(),
+                 1U);
+    }
 };
 
 RIPARIUM_TEST(DelegationTokensTest)

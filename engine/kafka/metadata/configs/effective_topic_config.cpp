@@ -1,5 +1,6 @@
 // The typed configuration of a topic.
 #include "base/assert.h"
+#include "base/text.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
@@ -20,7 +21,8 @@ public:
         RIPARIUM_ASSERT(key || !release_.is_native(), "topic keys are looked up by their names");
         if (!key) return std::nullopt;
         auto value = configured_topic_value(*key, layers_);
-        return value && validate_value(*key, *value) ? value : std::nullopt;
+        if (!value || !validate_value(*key, *value)) return std::nullopt;
+        return std::string(base::trimmed(*value));
     }
     template <class T>
     void number(std::string_view name, T& out) const {

@@ -37,6 +37,21 @@ ConfigRecord minimum_of(std::string broker, std::optional<std::string> value) {
     return record;
 }
 
+std::optional<std::string> unsafe_elr_downgrade(const ClusterImage& image, const FeatureUpdate& update) {
+    if (update.feature != elr_feature || update.max_version_level > 0 ||
+        static_cast<UpgradeType>(update.upgrade_type) != UpgradeType::safe_downgrade)
+        return std::nullopt;
+    // Without ELR, a partition that awaits unclean recovery gets a leader whose log was not compared.
+    for (const auto& [topic, index] : image.lookup()->leaderless().sorted()) {
+        const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
+        if (p.isr.empty() && p.elr.empty() && p.replicas.size() > 1)
+            return fmt::format("{}-{} is offline and could lose records. Start its brokers first, or "
+                               "request an unsafe downgrade.",
+                               topic->name, index.value);
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const {
@@ -66,6 +81,7 @@ base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const 
     if (update.max_version_level > present && type != UpgradeType::upgrade)
         return refuse("Can't downgrade to a newer version.");
     if (!own.contains(update.feature)) return refuse(fmt::format("Feature {} not found.", update.feature));
+    if (const auto why = unsafe_elr_downgrade(image_, update)) return refuse(*why);
     return {};
 }
 

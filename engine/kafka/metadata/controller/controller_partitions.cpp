@@ -101,13 +101,13 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
         return decision;
     }
     const BrokerRules brokers = broker_rules();
+    std::set<std::pair<base::Uuid, std::int32_t>> seen;
     for (const auto& requested_topic : request.topics) {
         auto& topic_result = decision.response.topics.emplace_back();
         topic_result.topic_id = requested_topic.topic_id;
         const TopicInfo* topic = image_.topic(TopicId(requested_topic.topic_id));
         TopicRules rules;
         if (topic != nullptr) rules = rules_of(*topic);
-        std::set<std::int32_t> seen;
         for (const auto& requested : requested_topic.partitions) {
             auto& result = topic_result.partitions.emplace_back();
             result.partition_index = requested.partition_index;
@@ -117,7 +117,8 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
             auto code =
                 topic == nullptr ? ErrorCode::unknown_topic_id : ErrorCode::unknown_topic_or_partition;
             if (now != nullptr) code = check(image_, *now, BrokerId(request.broker_id), requested, states);
-            if (!seen.insert(requested.partition_index).second) code = ErrorCode::invalid_request;
+            if (!seen.emplace(requested_topic.topic_id, requested.partition_index).second)
+                code = ErrorCode::invalid_request;
             result.error_code = static_cast<std::int16_t>(code);
             if (code != ErrorCode::none) continue;
             PartitionTarget target(*now);
