@@ -14,7 +14,7 @@ namespace {
 
 struct ConditionOperator {
     std::string name; ///< The operator's base name, without "Not" or "IfExists".
-    bool negated = false, if_exists = false;
+    bool negated = false, holds_if_missing = false;
 };
 
 ConditionOperator parse_condition_operator(std::string name) {
@@ -24,9 +24,9 @@ ConditionOperator parse_condition_operator(std::string name) {
         return at != name.npos;
     };
     const bool for_all = cut("ForAllValues:");
-    cut("ForAnyValue:");
+    const bool for_any = cut("ForAnyValue:");
     const bool if_exists = cut("IfExists"), negated = cut("Not");
-    return {name, negated, if_exists || for_all};
+    return {name, negated, if_exists || for_all || (negated && !for_any)};
 }
 
 std::optional<double> parse_number_or_date(const std::string& text, bool is_date) {
@@ -53,10 +53,11 @@ std::optional<std::pair<std::uint32_t, unsigned>> parse_ipv4_cidr(std::string te
 /// Returns nullopt for an unknown operator.
 std::optional<bool> evaluate_operator(std::string_view test, const std::string& is, const std::string& wanted,
                                       const RequestContext& context) {
-    if (test == "StringEquals")
-        return wanted.find("${") == wanted.npos ? is == wanted : matches(wanted, is, context);
-    if (test == "StringEqualsIgnoreCase" || test == "Bool")
-        return base::lower_case(is) == base::lower_case(wanted);
+    if (test == "StringEquals") return context.expand(wanted) == is;
+    if (test == "StringEqualsIgnoreCase" || test == "Bool") {
+        const auto expanded = context.expand(wanted);
+        return expanded && base::lower_case(is) == base::lower_case(*expanded);
+    }
     if (test == "StringLike" || test == "ArnLike" || test == "ArnEquals") return matches(wanted, is, context);
     if (test == "IpAddress") {
         const auto address = parse_ipv4_cidr(is), network = parse_ipv4_cidr(wanted);
@@ -86,7 +87,7 @@ bool Condition::is_satisfied(const RequestContext& context) const {
     const std::optional<std::string> is = context.value_of(key);
     if (test == "Null") return std::ranges::count(values, is ? "false" : "true") > 0;
     const ConditionOperator how = parse_condition_operator(test);
-    if (!is) return how.if_exists || how.negated;
+    if (!is) return how.holds_if_missing;
     return how.negated != std::ranges::any_of(values, [&](const std::string& wanted) {
                return evaluate_operator(how.name, *is, wanted, context).value_or(false);
            });

@@ -169,18 +169,21 @@ bool matches(std::string_view pattern, std::string_view text, bool any_case) {
     return pattern.find_first_not_of('*', p) == pattern.npos;
 }
 
-bool matches(const std::string& pattern, std::string_view text, const RequestContext& context) {
-    if (pattern.find("${") == pattern.npos) return matches(pattern, text);
-    std::string filled = pattern;
-    for (std::size_t at = 0; (at = filled.find("${", at)) != filled.npos;) {
-        const std::size_t end = filled.find('}', at);
-        const auto value =
-            end == filled.npos ? std::nullopt : context.value_of(filled.substr(at + 2, end - at - 2));
-        if (!value) return false;
-        filled.replace(at, end + 1 - at, *value);
+std::optional<std::string> RequestContext::expand(std::string text) const {
+    for (std::size_t at = 0; (at = text.find("${", at)) != text.npos;) {
+        const std::size_t end = text.find('}', at);
+        const auto value = end == text.npos ? std::nullopt : value_of(text.substr(at + 2, end - at - 2));
+        if (!value) return std::nullopt;
+        text.replace(at, end + 1 - at, *value);
         at += value->size();
     }
-    return matches(filled, text);
+    return text;
+}
+
+bool matches(const std::string& pattern, std::string_view text, const RequestContext& context) {
+    if (pattern.find("${") == pattern.npos) return matches(pattern, text);
+    const auto expanded = context.expand(pattern);
+    return expanded && matches(*expanded, text);
 }
 
 bool Statement::covers_action(std::string_view action) const {

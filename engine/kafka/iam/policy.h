@@ -32,6 +32,8 @@ struct RequestContext {
     static bool is_known_key(std::string_view key);
     /// Returns the value of a context key such as "aws:username" (case-insensitive), if present.
     std::optional<std::string> value_of(std::string_view key) const;
+    /// Replaces policy variables. Returns nullopt if one has no value.
+    std::optional<std::string> expand(std::string text) const;
 };
 /// Returns the role's ARN for an assumed-role session, and `caller` itself otherwise.
 std::string principal_arn(std::string_view caller);

@@ -173,6 +173,14 @@ private slots:
               {allow_all + ",'Condition':{'Null':{'aws:username':true}}", "condition key", false}})
             QVERIFY2((lint_warnings(members).find(words) != std::string::npos) == warns, members.c_str());
     }
+
+    void for_any_value_is_false_for_a_missing_key() {
+        QVERIFY(!condition_holds("ForAnyValue:StringNotEquals", "", "a"));
+    }
+
+    void string_equals_has_no_wildcards_beside_a_variable() {
+        QVERIFY(!condition_holds("StringEquals", "bob-x", "${aws:username}-*"));
+    }
 };
 
 RIPARIUM_TEST(PolicyElementsTest)
