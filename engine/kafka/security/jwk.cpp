@@ -132,6 +132,7 @@ bool signed_with(EVP_PKEY& key, std::string_view algorithm, base::Bytes message,
     if (how->bits != 0 && EVP_PKEY_get_bits(&key) != how->bits) return false;
     std::vector<base::Byte> bytes(signature.begin(), signature.end());
     if (how->key_type == EVP_PKEY_EC) {
+        if (std::ssize(signature) != 2 * ((how->bits + 7) / 8)) return false; // RFC 7518, section 3.4
         auto der = to_der(signature);
         if (!der) return false;
         bytes = std::move(*der);

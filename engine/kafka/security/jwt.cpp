@@ -80,6 +80,8 @@ base::Result<JwtClaims> read_claims(const json::object& claims, const TokenRules
         return base::Error(kafka::ErrorCode::delegation_token_expired, "the token has expired");
     for (const std::string_view claim : {"nbf", "iat"}) {
         const auto from = time_claim(claims, claim);
+        if (!from && claims.contains(claim))
+            return invalid_jwt("the claim " + std::string(claim) + " is not a time in seconds");
         if (from && *from - skew > now) return invalid_jwt("the token is not valid yet");
     }
     if (!rules.audiences.empty() && !has_audience(claims, rules.audiences))

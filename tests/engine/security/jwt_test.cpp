@@ -189,6 +189,18 @@ private slots:
     void an_expiry_in_milliseconds_is_rejected() {
         QVERIFY(!validate_jwt(unsigned_token(R"({"sub":"dev","exp":1300819380000})"), {}, in_time));
     }
+
+    void an_unreadable_not_before_claim_is_not_ignored() {
+        QVERIFY(!validate_jwt(unsigned_token(R"({"sub":"dev","exp":1300819380,"nbf":1900000000000})"), {},
+                              in_time));
+    }
+
+    void an_es256_signature_has_64_bytes() {
+        const std::string body = ec_token.substr(0, ec_token.rfind('.') + 1);
+        auto padded = base::from_base64(ec_token.substr(body.size())).value();
+        for (const int at : {32, 0}) padded.insert(padded.begin() + at, 0);
+        QVERIFY(!validate_jwt(body + base::to_base64(padded), issued_with(ec_keys), in_time));
+    }
 };
 
 RIPARIUM_TEST(JwtTest)
