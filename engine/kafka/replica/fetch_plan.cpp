@@ -3,6 +3,7 @@
 #include "base/assert.h"
 
 #include <limits>
+#include <utility>
 
 namespace replica {
 
@@ -10,10 +11,10 @@ void FetchPlan::set(const TopicPartitionId& key, const FetchState& state, std::i
     auto [at, made] = partitions_.try_emplace(key);
     Entry& entry = at->second;
     // Re-added before the removal was sent. Send it again, because the leader's state for it may differ.
-    if (made) forgotten_.erase(key);
+    if (made) entry.readded = forgotten_.erase(key) > 0;
     entry.state = state;
-    entry.max_bytes = max_bytes;
-    if (entry.changed || (entry.in_session && entry.sent_state == state)) return;
+    const bool same_limit = std::exchange(entry.max_bytes, max_bytes) == max_bytes;
+    if (entry.changed || (entry.in_session && entry.sent_state == state && same_limit)) return;
     entry.changed = true;
     changed_.push_back(key);
 }
@@ -21,7 +22,7 @@ void FetchPlan::set(const TopicPartitionId& key, const FetchState& state, std::i
 void FetchPlan::remove(const TopicPartitionId& key) {
     const auto found = partitions_.find(key);
     if (found == partitions_.end()) return;
-    if (found->second.in_session) forgotten_.insert(key);
+    if (found->second.in_session || found->second.readded) forgotten_.insert(key);
     partitions_.erase(found);
 }
 

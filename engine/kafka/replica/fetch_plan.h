@@ -52,6 +52,7 @@ private:
         std::int32_t max_bytes = 0;
         FetchState sent_state;
         bool in_session = false;   ///< The leader's session has the last sent state.
+        bool readded = false;      ///< The session may have it from before its removal.
         std::uint64_t sent_in = 0; ///< The number of the fetch that last sent it.
         bool changed = false;      ///< listed in changed_
     };

@@ -428,6 +428,27 @@ private slots:
         server.fetch(request(id, 9, {}, {1}));
         QCOMPARE(server.sessions.partitions(), std::size_t{1});
     }
+
+    void a_partition_that_is_removed_added_and_removed_is_forgotten() {
+        Server server;
+        FetchPlan plan;
+        plan.set(tp(0), {}, 1);
+        plan.handle_response(server.fetch(plan.next()));
+        plan.remove(tp(0));
+        plan.set(tp(0), {}, 1);
+        plan.remove(tp(0));
+        server.fetch(plan.next());
+        QCOMPARE(server.sessions.partitions(), std::size_t{0});
+    }
+
+    void a_new_size_limit_is_sent() {
+        Server server;
+        FetchPlan plan;
+        plan.set(tp(0), {}, 1);
+        plan.handle_response(server.fetch(plan.next()));
+        plan.set(tp(0), {}, 2);
+        QVERIFY(plan.has_changes());
+    }
 };
 
 RIPARIUM_TEST(FetchSessionsTest)
