@@ -153,7 +153,8 @@ void Quorum::poll(Instant now) {
 }
 
 void Quorum::schedule_wakeup(Instant now) {
-    Instant at = std::min(election_deadline_, std::min(fetch_deadline_, check_quorum_deadline_));
+    Instant at =
+        std::min({leaving_ ? Instant::max() : election_deadline_, fetch_deadline_, check_quorum_deadline_});
     for (const auto& [id, call] : calls_) at = std::min(at, call.deadline);
     for (const auto& [id, peer] : peers_)
         if (!peer.call && peer.next_call > now && role_ != Role::follower && role_ != Role::unattached)
@@ -169,10 +170,8 @@ void Quorum::schedule_wakeup(Instant now) {
 
 void Quorum::poll_election(Instant now) {
     const bool expired = now >= election_deadline_;
-    if (role_ == Role::unattached) {
-        if (expired && !leaving_) become_prospective(now);
-        return;
-    }
+    if (role_ == Role::unattached && expired && !leaving_) return become_prospective(now);
+    if (role_ == Role::unattached) return;
     std::size_t granted = 1;
     std::size_t rejected = 0;
     for (const auto& [id, peer] : peers_)

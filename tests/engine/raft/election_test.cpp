@@ -231,6 +231,13 @@ private slots:
             QCOMPARE(voter.take().leadership.has_value(), leaving);
         }
     }
+
+    void a_leaving_voter_does_not_ask_for_a_tick_in_the_past() {
+        VoterFixture voter(Role::unattached);
+        voter.core.hand_over(voter.now, true);
+        voter.advance(3s);
+        QVERIFY(voter.ready.wake_at > voter.now);
+    }
 };
 
 RIPARIUM_TEST(ElectionTest)
