@@ -56,6 +56,24 @@ private slots:
         }
     }
 
+    void only_large_reads_for_sending_stay_in_the_file() {
+        const Offset last = log_->log_end_offset();
+        QVERIFY(append(*log_, batch_of(1, std::string(200'000, 'v'), 2000)));
+        const auto first_part = [&](Offset from, std::size_t bytes, Offset limit, bool sending = true) {
+            return log_->read(from, bytes, limit, true, sending).value().data.at(0);
+        };
+        const base::Buffer large = first_part(Offset(0), 300'000, last);
+        QVERIFY(large.is_in_file() && large.size() > 200'000 && first_part(last, 1, last + 1).is_in_file());
+        for (const auto& copied :
+             {first_part(Offset(0), 300'000, last, false), first_part(Offset(0), 1, last),
+              first_part(Offset(0), 300'000, Offset(10))})
+            QVERIFY(!copied.is_in_file());
+        LogFixture without_descriptors;
+        const auto log = without_descriptors.open();
+        QVERIFY(append(*log, first_part(last, 1, last + 1, false)));
+        QVERIFY(!log->read(Offset(0), 1, Offset(1), true, true)->data.at(0).is_in_file());
+    }
+
 private:
     static std::string text(const base::Buffers& parts) {
         std::string all;

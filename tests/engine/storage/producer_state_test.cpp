@@ -148,6 +148,37 @@ private slots:
         QVERIFY(decoded->encode_snapshot() == bytes);
     }
 
+    void a_duplicate_must_match_both_ends_of_a_batch() {
+        ProducerState state;
+        state.record(batch(0, 0, 0, 3), 0);
+        QCOMPARE(verdict(state, batch(3, 0, 1, 2)), "OUT_OF_ORDER_SEQUENCE_NUMBER");
+        QCOMPARE(verdict(state, batch(3, 0, 3), true), "accepted");
+        QCOMPARE(verdict(state, {}, true), "accepted");
+    }
+    void an_open_transaction_belongs_to_its_epoch_and_hangs_in_later_ones() {
+        ProducerState state;
+        const base::ProducerId id(7);
+        QVERIFY(!state.find_hanging_transaction(id, 2));
+        auto header = batch(0, 1, 0);
+        state.record(header, 0);
+        QVERIFY(!state.find_hanging_transaction(id, 2));
+        header.attributes = records::BatchHeader::transactional_bit;
+        state.record(header, 0);
+        for (std::int16_t epoch = 0; epoch < 3; ++epoch) {
+            QCOMPARE(state.in_transaction(id, epoch), epoch == 1);
+            QCOMPARE(state.find_hanging_transaction(id, epoch) != nullptr, epoch > 1);
+        }
+    }
+    void earlier_batches_are_merged_only_if_the_last_batch_matches() {
+        for (const auto& last : {batch(1, 0, 1), batch(1, 1, 1), batch(2, 0, 1)}) {
+            ProducerState seen, state;
+            for (const int i : {0, 1}) seen.record(batch(i, 0, i), 0);
+            state.record(last, 0);
+            state.merge_earlier_batches(seen);
+            QCOMPARE(verdict(state, batch(3, last.producer_epoch, 0)) == "duplicate of 0",
+                     last.base_offset == 1 && last.producer_epoch == 0);
+        }
+    }
     void a_corrupt_or_truncated_snapshot_is_rejected() {
         ProducerState state;
         state.record(batch(0, 3, 0, 10), 0);
