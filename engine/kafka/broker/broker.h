@@ -204,7 +204,10 @@ private:
     void for_each_log(const std::function<void(Partition&)>& visit);
     void on_disk_failed(const base::Error& error);
     void on_write_failed(const storage::Log* log, const base::Error& error);
-    void on_metadata_error(const base::Error& error) override { on_write_failed(nullptr, error); }
+    void on_metadata_error(const base::Error& error, bool log_failed) override {
+        if (log_failed) return on_disk_failed(error);
+        on_write_failed(nullptr, error);
+    }
     void on_disk_changed();
     void close(std::function<void()> stopped);
     /// Destroys the components that act on partitions. The partitions and the log directory remain.

@@ -30,13 +30,14 @@ std::optional<PartitionOffsets> decode_offsets(std::string_view text) {
     return offsets;
 }
 
-PartitionOffsets read_offsets(Disk& disk, const fs::path& path) {
-    if (!disk.exists(path)) return {};
+Result<PartitionOffsets> read_offsets(Disk& disk, const fs::path& path) {
+    if (!disk.exists(path)) return PartitionOffsets();
     const auto bytes = read_file(disk, path);
-    auto offsets = bytes ? decode_offsets(base::as_text(*bytes)) : std::nullopt;
+    if (!bytes) return bytes.error();
+    auto offsets = decode_offsets(base::as_text(*bytes));
     if (offsets) return std::move(*offsets);
     base::log::warn("storage", "{} is not a valid offset checkpoint file and is ignored", path.string());
-    return {};
+    return PartitionOffsets();
 }
 
 } // namespace storage

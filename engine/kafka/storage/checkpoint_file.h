@@ -24,6 +24,6 @@ std::optional<PartitionOffsets> decode_offsets(std::string_view text);
 
 /// Returns no offsets if the file is missing. A malformed file is logged and treated as empty, which only
 /// makes recovery take longer.
-PartitionOffsets read_offsets(Disk& disk, const fs::path& path);
+Result<PartitionOffsets> read_offsets(Disk& disk, const fs::path& path);
 
 } // namespace storage

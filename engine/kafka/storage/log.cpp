@@ -295,10 +295,10 @@ void Log::roll() {
 
 Result<> Log::write_aborted(std::size_t segment) {
     const auto bytes = aborted_.encode(segments_[segment]->base_offset(), end_of(segment));
-    if (bytes.empty()) return {};
     const fs::path path = segments_[segment]->path(".txnindex");
+    if (bytes.empty()) return disk_.exists(path) ? disk_.remove(path) : Result<>();
     add_unsynced_file(path);
-    // Recovery usually finds the file intact, and must then succeed on a full disk.
+    // An intact file is not written again, which would need space.
     if (disk_.exists(path))
         if (const auto stored = read_file(disk_, path); stored && *stored == bytes) return {};
     return replace_file(disk_, path, bytes, false);
@@ -429,8 +429,8 @@ Result<FlushJob::Mark> Log::close_unsynced() {
     if (failure_) return *failure_;
     if (!folder_created_) return mark;
     active().trim();
+    if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved.error();
     if (!active().has_index_files()) {
-        if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved.error();
         if (auto written = active().write_index(); !written) return written.error();
         add_unsynced_indexes();
     }

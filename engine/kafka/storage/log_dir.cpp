@@ -53,10 +53,14 @@ Result<std::unique_ptr<LogDir>> LogDir::open(Disk& disk, const base::Clock& cloc
     dir->lock_ = std::move(*lock);
     if (auto checked = dir->check_identity(node); !checked) return checked.error();
     if (auto found = dir->find_partitions(); !found) return found.error();
-    dir->recovery_points_ = read_offsets(disk, dir->folder_ / recovery_point_checkpoint);
-    dir->high_watermarks_ = read_offsets(disk, dir->folder_ / high_watermark_checkpoint);
-    dir->log_starts_ = read_offsets(disk, dir->folder_ / log_start_checkpoint);
-    dir->cleaned_ = read_offsets(disk, dir->folder_ / cleaner_checkpoint);
+    for (const auto& [offsets, file] : {std::pair(&dir->recovery_points_, recovery_point_checkpoint),
+                                        {&dir->high_watermarks_, high_watermark_checkpoint},
+                                        {&dir->log_starts_, log_start_checkpoint},
+                                        {&dir->cleaned_, cleaner_checkpoint}}) {
+        auto stored = read_offsets(disk, dir->folder_ / file);
+        if (!stored) return stored.error();
+        *offsets = std::move(*stored);
+    }
     *dir->cleaner_text_ = encode_offsets(dir->cleaned_);
     if (auto forgotten = dir->consume_clean_shutdown_file(); !forgotten) return forgotten.error();
     for (const auto& [partition, offset] : dir->recovery_points_)

@@ -116,7 +116,11 @@ Result<> Log::load_folder() {
         } else if (const auto offset = parse_offset_file_name(name, ".snapshot")) {
             snapshots_.push_back(*offset);
         } else if (const auto segment = parse_offset_file_name(name, ".txnindex")) {
-            load_aborted(folder_ / entry.name, *segment);
+            // It is listed after its segment, unless the deletion of that segment was interrupted.
+            if (!segments_.empty() && segments_.back()->base_offset() == *segment)
+                load_aborted(folder_ / entry.name, *segment);
+            else if (auto removed = disk_.remove(folder_ / entry.name); !removed)
+                return removed;
         } else if (name == gaps_file) {
             has_gaps_ = true;
         } else if (name.ends_with(".deleted") || name.ends_with(".tmp") || name.ends_with(".cleaned")) {
@@ -250,7 +254,8 @@ Result<bool> Log::scan(Segment& segment, bool last) {
         segment.mark_index_files_stale();
         return true;
     }
-    segment.remove_index_files();
+    // A complete segment keeps its .txnindex, because the next start may not scan it again.
+    if (last || good != size) segment.remove_index_files();
     // Truncate even if all is valid, to release space that the crashed process preallocated.
     if (auto cut = segment.truncate(good); !cut) return cut.error();
     recovery_.truncated_bytes += size - good;

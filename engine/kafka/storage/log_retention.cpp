@@ -81,8 +81,7 @@ Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
 }
 
 Result<> Log::roll_for_retention() {
-    // Without a remote tier the segment is deleted next, which a full disk must not prevent.
-    if (auto saved = write_aborted(segments_.size() - 1); !saved && config_.remote_storage) return saved;
+    if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved;
     roll();
     tail_ = current_tail();
     // Create the new segment before deleting the others, because its name preserves the next offset.

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <tuple>
 
 namespace storage {
 namespace {
@@ -128,12 +129,14 @@ Result<> Segment::rebuild_index(const LogConfig& config) {
     auto opened = file();
     if (!opened) return opened.error();
     const base::TimestampMs modified = modified_ms_;
+    auto state = std::tie(index_, index_loaded_, latest_known_, first_timestamp_);
+    const auto before = std::make_tuple(index_, index_loaded_, latest_known_, first_timestamp_);
     forget_index();
     BatchScanner scanner(*opened, 0, size_, BatchScanner::Read::headers);
     for (;;) {
         const auto step = scanner.next();
         if (!step) {
-            forget_index(); // Retention would trust the largest timestamp of a partial index.
+            state = before; // Retention would trust the largest timestamp of a partial index.
             return step.error();
         }
         if (*step != BatchScanner::Step::batch) break;

@@ -33,7 +33,7 @@ private slots:
         MemoryDisk disk;
         LoggedLines warnings;
         put_text(disk, "/bad", "0\n1\n");
-        QVERIFY(read_offsets(disk, "/missing").empty() && read_offsets(disk, "/bad").empty());
+        QVERIFY(read_offsets(disk, "/missing").value().empty() && read_offsets(disk, "/bad").value().empty());
         QCOMPARE(warnings.count, 1);
     }
     void identity_files_need_every_key_and_a_known_version() {

@@ -112,7 +112,7 @@ private slots:
             QVERIFY(rig.dir->checkpoint_job({&row, 1})());
             QCOMPARE(rig.disk.writes() - before, files);
         }
-        QVERIFY(read_offsets(rig.disk, "/data/log-start-offset-checkpoint").empty());
+        QVERIFY(read_offsets(rig.disk, "/data/log-start-offset-checkpoint").value().empty());
     }
     void an_offline_directory_never_shuts_down_cleanly() {
         OpenLogDir rig;

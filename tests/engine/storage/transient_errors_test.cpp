@@ -60,6 +60,23 @@ private slots:
         const auto log = (*dir)->open_log(name, base::Uuid::random(rng), {});
         QVERIFY(!log || (*log)->log_end_offset() == Offset(0));
     }
+
+    void an_unreadable_checkpoint_is_not_taken_for_an_empty_one() {
+        LogFixture rig;
+        QVERIFY(rig.disk.make_folder("/data"));
+        QVERIFY(replace_file(rig.disk, "/data/offsets", base::as_bytes(std::string_view("0\n1\nt 0 5\n")),
+                             false));
+        rig.disk.fail_operation(1);
+        QVERIFY(!read_offsets(rig.disk, "/data/offsets"));
+    }
+    void the_aborts_of_a_half_deleted_segment_are_removed() {
+        TieredLog rig(false);
+        QVERIFY(rig.fill(4).log->close());
+        QVERIFY(rig.disk.exists(rig.segment(2, ".txnindex")));
+        QVERIFY(rig.disk.remove(rig.segment(2, ".log")));
+        rig.crash();
+        QVERIFY(!rig.disk.exists(rig.segment(2, ".txnindex")));
+    }
 };
 
 RIPARIUM_TEST(TransientErrorsTest)

@@ -43,7 +43,7 @@ public:
     /// Sent with each heartbeat: the logs of the replicas whose partitions have no leader.
     virtual std::vector<metadata::ReplicaLogInfo> leaderless_logs() { return {}; }
     /// Writing fetched metadata to the local disk has failed.
-    virtual void on_metadata_error(const base::Error&) {}
+    virtual void on_metadata_error(const base::Error&, bool /*log_failed*/) {}
 
 protected:
     ~MetadataListener() = default;

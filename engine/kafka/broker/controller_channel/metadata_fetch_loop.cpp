@@ -157,7 +157,7 @@ Result<> ControllerChannel::check_local_write(Result<> done) {
     local_write_failed_ = !done && done.error().code == ErrorCode::kafka_storage_error;
     if (!local_write_failed_) return done;
     ++fetches_.failed_writes;
-    if (listener_) listener_->on_metadata_error(done.error());
+    if (listener_) listener_->on_metadata_error(done.error(), log_.failure().has_value());
     return done;
 }
 

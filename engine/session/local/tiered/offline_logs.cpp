@@ -52,8 +52,12 @@ Result<OfflineLogs::Replicas> OfflineLogs::open(const metadata::TopicInfo& topic
         if (text && storage::decode_partition_metadata(base::as_text(*text)).value_or(topic.id) != topic.id)
             continue;
         storage::OpenOptions options;
-        options.recovery_point = checkpointed(node / storage::recovery_point_checkpoint, name);
-        options.log_start_offset = checkpointed(node / storage::log_start_checkpoint, name);
+        const auto recovery_point = checkpointed(node / storage::recovery_point_checkpoint, name);
+        if (!recovery_point) return recovery_point.error();
+        options.recovery_point = *recovery_point;
+        const auto log_start_offset = checkpointed(node / storage::log_start_checkpoint, name);
+        if (!log_start_offset) return log_start_offset.error();
+        options.log_start_offset = *log_start_offset;
         options.clean = disk_.exists(node / ".kafka_cleanshutdown");
         auto log = storage::Log::open(disk_, clock_, folder, name, {}, options);
         if (!log) return log.error();
@@ -81,20 +85,21 @@ Result<tiering::MetadataCache> OfflineLogs::read_remote_metadata(const metadata:
 
 Result<> OfflineLogs::raise_checkpoint(const storage::Log& log, const char* name, Offset offset) {
     const fs::path file = log.folder().parent_path() / name;
-    if (checkpointed(file, log.partition()) >= offset) return {};
-    checkpoint(file)[log.partition()] = offset;
-    return storage::replace_file(disk_, file, base::as_bytes(storage::encode_offsets(checkpoint(file))),
+    const auto current = checkpointed(file, log.partition());
+    if (!current) return current.error();
+    if (*current >= offset) return {};
+    checkpoints_[file][log.partition()] = offset;
+    return storage::replace_file(disk_, file, base::as_bytes(storage::encode_offsets(checkpoints_[file])),
                                  true);
 }
 
-storage::PartitionOffsets& OfflineLogs::checkpoint(const fs::path& file) {
-    const auto [entry, is_new] = checkpoints_.try_emplace(file);
-    if (is_new) entry->second = storage::read_offsets(disk_, file);
-    return entry->second;
-}
-
-Offset OfflineLogs::checkpointed(const fs::path& file, const storage::TopicPartition& partition) {
-    const storage::PartitionOffsets& offsets = checkpoint(file);
+Result<Offset> OfflineLogs::checkpointed(const fs::path& file, const storage::TopicPartition& partition) {
+    if (!checkpoints_.contains(file)) {
+        auto stored = storage::read_offsets(disk_, file);
+        if (!stored) return stored.error();
+        checkpoints_[file] = std::move(*stored);
+    }
+    const storage::PartitionOffsets& offsets = checkpoints_[file];
     return offsets.contains(partition) ? offsets.at(partition) : Offset(0);
 }
 

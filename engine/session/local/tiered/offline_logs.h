@@ -24,8 +24,8 @@ public:
     base::Result<> raise_checkpoint(const storage::Log& log, const char* name, base::Offset offset);
 
 private:
-    storage::PartitionOffsets& checkpoint(const std::filesystem::path& file);
-    base::Offset checkpointed(const std::filesystem::path& file, const storage::TopicPartition& partition);
+    base::Result<base::Offset> checkpointed(const std::filesystem::path& file,
+                                            const storage::TopicPartition& partition);
 
     storage::Disk& disk_;
     const std::filesystem::path data_dir_;
