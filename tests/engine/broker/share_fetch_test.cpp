@@ -334,6 +334,16 @@ private slots:
         QCOMPARE(worker.acquire(), (Acquired{{4, 8}}));
     }
 
+    void spaces_around_a_group_config_are_ignored() {
+        ShareFetchFixture rig(1);
+        rig.prepare();
+        rig.set_group("share.auto.offset.reset", " earliest ");
+        rig.write(2);
+        Worker worker(rig, "a");
+        QVERIFY(worker.join());
+        QCOMPARE(worker.acquire(), (Acquired{{0, 1}}));
+    }
+
     void offset_reset_latest_starts_at_the_next_record() {
         ShareFetchFixture rig(1);
         rig.prepare();

@@ -83,6 +83,15 @@ private slots:
         group.settle(ErrorCode::not_leader_or_follower);
         QCOMPARE(group.error_of(join), ErrorCode::not_coordinator);
     }
+
+    void a_joining_member_does_not_undo_altered_offsets() {
+        ShareFixture group;
+        group.topics.make("jobs", 1);
+        group.holds_calls = true;
+        group.alter_offsets({"jobs"});
+        group.join("a");
+        QCOMPARE(group.calls.size(), 1U);
+    }
 };
 
 RIPARIUM_TEST(WritesInFlightTest)

@@ -34,7 +34,8 @@ std::string group_setting_value(const BrokerContext& broker, const std::string& 
     auto layers = metadata::config_layers(broker.image(), broker.config().id, broker.config().settings);
     layers.topic = &broker.image().configs_of(metadata::ConfigResourceType::group, group);
     const auto* key = metadata::find_config(metadata::ConfigResourceType::group, name);
-    return metadata::resolve_topic_config(*key, layers).value.value_or("");
+    return std::string(
+        metadata::parse_string(metadata::resolve_topic_config(*key, layers).value.value_or("")));
 }
 
 bool is_fenced(ErrorCode code) {
@@ -67,7 +68,8 @@ ShareGroupConfig share_group_config(const BrokerContext& broker, const std::stri
     group_config.settings.max_deliveries = static_cast<std::int16_t>(number("share.delivery.count.limit"));
     group_config.settings.max_in_flight = number("share.partition.max.record.locks");
     group_config.settings.renews =
-        group_setting_value(broker, group, "share.renew.acknowledge.enable") != "false";
+        metadata::parse_boolean(group_setting_value(broker, group, "share.renew.acknowledge.enable"))
+            .value_or(true);
     group_config.committed = group_setting_value(broker, group, "share.isolation.level") == "read_committed";
     return group_config;
 }
@@ -158,7 +160,7 @@ void SharePartitions::load_state(Entry& entry, const State& state, Offset start)
     const auto led = broker_.replicas().leader_of(entry.key.topic, entry.key.partition);
     if (!led) return fail(entry, led.error());
     shares::Stored stored{start, {}};
-    const bool begins = state.start_offset < 0;
+    const bool begins = state.start_offset < 0 || state.writer_epoch < 0;
     for (const auto& batch : state.state_batches)
         stored.batches.push_back({Offset(batch.first_offset), Offset(batch.last_offset),
                                   static_cast<shares::RecordState>(batch.delivery_state),

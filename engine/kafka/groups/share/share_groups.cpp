@@ -171,8 +171,11 @@ void ShareGroups::refuse_all(Sessions& sessions, ErrorCode code) {
         next.requester.token = 0;
     }
     // The coordinator's own tasks stay, because no client would retry them.
-    for (const Task& task : sessions.waiting) refuse(task.requester, code);
-    std::erase_if(sessions.waiting, [](const Task& task) { return task.requester.token != 0; });
+    for (Task& task : std::exchange(sessions.waiting, {})) {
+        refuse(task.requester, code);
+        const bool is_own = std::exchange(task.requester.token, 0) == 0;
+        if (is_own || task.outlives_request) sessions.waiting.push_back(std::move(task));
+    }
 }
 
 void ShareGroups::drop_if_unused(const std::string& group) {

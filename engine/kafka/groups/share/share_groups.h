@@ -111,6 +111,7 @@ private:
     struct Task {
         Requester requester;
         TaskFunction run;
+        bool outlives_request = false; ///< It still runs after its request has timed out.
     };
     struct Sessions {
         ShareGroup state; ///< The committed state.

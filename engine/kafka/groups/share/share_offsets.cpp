@@ -84,6 +84,7 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
         }
         if (call.partitions.empty()) return response;
         steps.request_init(wanted);
+        for (const auto& entry : call.partitions) sessions.initializing[entry.topic].insert(entry.index);
         const auto then = [this, response, call](const Now& at, const Codes& codes,
                                                  const Requester& waiting) {
             Response reply = response;
@@ -97,11 +98,14 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                         if (topic.topic_id == target.topic && row.partition_index == target.index)
                             set_row_error(row, codes[i]);
             }
-            submit(at, call.group, {waiting, [good, bad, reply](Sessions&, ShareSteps& next) {
-                                        next.mark_initialized(good);
-                                        next.initialization_failed(bad);
-                                        return std::optional<CoordinatorResponse>(reply);
-                                    }});
+            const auto finish = [call, good, bad, reply](Sessions& current, ShareSteps& next) {
+                for (const auto& entry : call.partitions)
+                    current.initializing[entry.topic].erase(entry.index);
+                next.mark_initialized(good);
+                next.initialization_failed(bad);
+                return std::optional<CoordinatorResponse>(reply);
+            };
+            submit(at, call.group, {.requester = waiting, .run = finish, .outlives_request = true});
         };
         sessions.calls.push_back({call, then, requester});
         return std::nullopt;

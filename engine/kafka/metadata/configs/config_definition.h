@@ -108,6 +108,8 @@ struct OffsetReset {
 };
 std::optional<OffsetReset> parse_offset_reset(std::string_view text);
 
+/// Like Java's String.trim(): strips spaces and control characters.
+std::string_view parse_string(std::string_view text);
 /// Splits a LIST value at commas and trims the elements. Empty and duplicate elements are dropped.
 std::vector<std::string_view> parse_list(std::string_view text);
 

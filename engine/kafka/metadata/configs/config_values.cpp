@@ -9,15 +9,15 @@
 #include <unordered_set>
 
 namespace metadata {
-namespace {
 
-/// Like Java's String.trim(): strips spaces and control characters.
-std::string_view trimmed(std::string_view text) {
+std::string_view parse_string(std::string_view text) {
     const auto visible = [](char c) { return static_cast<unsigned char>(c) > ' '; };
     const auto first = std::ranges::find_if(text, visible);
     const auto last = std::find_if(text.rbegin(), text.rend(), visible).base();
     return first < last ? std::string_view(first, last) : std::string_view();
 }
+
+namespace {
 
 bool config_equals_ignore_case(std::string_view a, std::string_view b) {
     const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
@@ -27,10 +27,10 @@ bool config_equals_ignore_case(std::string_view a, std::string_view b) {
 /// Splits at commas and keeps empty elements. An empty string has no elements.
 std::vector<std::string_view> split(std::string_view text) {
     std::vector<std::string_view> elements;
-    text = trimmed(text);
+    text = parse_string(text);
     while (!text.empty()) {
         const auto comma = text.find(',');
-        elements.push_back(trimmed(text.substr(0, comma)));
+        elements.push_back(parse_string(text.substr(0, comma)));
         if (comma == std::string_view::npos) break;
         text.remove_prefix(comma + 1);
         if (text.empty()) elements.emplace_back();
@@ -79,7 +79,7 @@ base::Result<> check_number(const ConfigDefinition& key, std::string_view value)
         if (*n > rule.maximum)
             return invalid(key, value, fmt::format("Value must be no more than {}", rule.maximum));
     } else if (rule.kind == ConfigRule::Kind::range_or_default) {
-        const bool is_default = key.default_value && trimmed(value) == *key.default_value;
+        const bool is_default = key.default_value && parse_string(value) == *key.default_value;
         if (!is_default && (*n < rule.minimum || *n > rule.maximum))
             return invalid(key, value,
                            fmt::format("Value must be between {} and {} or equal to {}", rule.minimum,
@@ -152,7 +152,7 @@ base::Result<> check_host_counts(const ConfigDefinition& key, std::string_view v
 }
 
 base::Result<> check_string_value(const ConfigDefinition& key, std::string_view value) {
-    const std::string_view text = trimmed(value);
+    const std::string_view text = parse_string(value);
     if (text.empty() && !key.rule.may_be_empty) return invalid(key, value, "String must be non-empty");
     // Custom classes cannot be loaded here, and Kafka rejects a class that it cannot load.
     if (key.type == ConfigType::class_name && !text.starts_with("org.apache.kafka."))
@@ -166,14 +166,14 @@ base::Result<> check_string_value(const ConfigDefinition& key, std::string_view 
 } // namespace
 
 std::optional<bool> parse_boolean(std::string_view text) {
-    text = trimmed(text);
+    text = parse_string(text);
     if (config_equals_ignore_case(text, "true")) return true;
     if (config_equals_ignore_case(text, "false")) return false;
     return std::nullopt;
 }
 
 std::optional<std::int64_t> parse_integer(std::string_view text) {
-    text = trimmed(text);
+    text = parse_string(text);
     if (text.starts_with('+')) {
         text.remove_prefix(1);
         if (text.starts_with('-')) return std::nullopt;
@@ -187,7 +187,7 @@ std::optional<std::int64_t> parse_integer(std::string_view text) {
 // Follows Java's Double.parseDouble(): it accepts 1d, 0x1p3, .5, NaN and Infinity, but not nan or inf.
 // Overflow gives infinity and underflow gives zero.
 std::optional<double> parse_double(std::string_view text) {
-    text = trimmed(text);
+    text = parse_string(text);
     const bool negative = text.starts_with('-');
     if (negative || text.starts_with('+')) text.remove_prefix(1);
     const auto with_sign = [negative](double n) { return negative ? -n : n; };

@@ -1,6 +1,5 @@
 // The typed configuration of a topic.
 #include "base/assert.h"
-#include "base/text.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
@@ -22,7 +21,7 @@ public:
         if (!key) return std::nullopt;
         auto value = configured_topic_value(*key, layers_);
         if (!value || !validate_value(*key, *value)) return std::nullopt;
-        return std::string(base::trimmed(*value));
+        return std::string(parse_string(*value));
     }
     template <class T>
     void number(std::string_view name, T& out) const {
