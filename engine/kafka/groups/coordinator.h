@@ -183,8 +183,6 @@ private:
                    std::vector<OutgoingResponse> responses);
     void join_consumers(const Now& now, const Caller& caller, const wire::JoinGroupRequest& request,
                         Group& group);
-    kafka::ErrorCode check_classic(const Group& group, const std::string& member,
-                                   const std::optional<std::string>& instance, std::int32_t generation) const;
     kafka::ErrorCode heartbeat_consumers(const Now& now, Group& group, const wire::HeartbeatRequest& request);
     void sync_consumers(const Now& now, Token token, Group& group, const wire::SyncGroupRequest& request);
     std::vector<wire::LeaveGroupResponse::MemberResponse> leave_consumers(const Now& now, Group& group,

@@ -146,6 +146,17 @@ bool must_rejoin(const ConsumerGroup& group, const ConsumerMember& member) {
     return true; // The partitions that it waited for have been released.
 }
 
+ErrorCode check_classic(const Group& group, const std::string& id, const std::optional<std::string>& instance,
+                        std::int32_t generation) {
+    const ConsumerGroup& state = group.consumers->state;
+    const ConsumerMember* member = instance ? state.static_member(*instance) : state.member(id);
+    if (group.is_upgrading()) return ErrorCode::rebalance_in_progress;
+    if (!member) return ErrorCode::unknown_member_id;
+    if (member->id != id) return ErrorCode::fenced_instance_id;
+    if (!member->classic) return ErrorCode::unknown_member_id;
+    return member->epoch == generation ? ErrorCode::none : ErrorCode::illegal_generation;
+}
+
 } // namespace
 
 // ---- upgrade
@@ -240,18 +251,6 @@ void Coordinator::join_consumers(const Now& now, const Caller& caller, const wir
     writing_.rbegin()->second.on_resign = [this, caller, member = request.member_id] {
         refuse_join(caller, member, ErrorCode::not_coordinator);
     };
-}
-
-ErrorCode Coordinator::check_classic(const Group& group, const std::string& id,
-                                     const std::optional<std::string>& instance,
-                                     std::int32_t generation) const {
-    const ConsumerGroup& state = group.consumers->state;
-    const ConsumerMember* member = instance ? state.static_member(*instance) : state.member(id);
-    if (group.is_upgrading()) return ErrorCode::rebalance_in_progress;
-    if (!member) return ErrorCode::unknown_member_id;
-    if (member->id != id) return ErrorCode::fenced_instance_id;
-    if (!member->classic) return ErrorCode::unknown_member_id;
-    return member->epoch == generation ? ErrorCode::none : ErrorCode::illegal_generation;
 }
 
 ErrorCode Coordinator::heartbeat_consumers(const Now& now, Group& group,
