@@ -138,8 +138,13 @@ class JavaGroups(unittest.TestCase):
         consumer = clients.confluent_kafka.Consumer({'bootstrap.servers': group.bootstrap, 'group.id': group.name})
         where = clients.confluent_kafka.TopicPartition(group.topic, 2, 5)
         consumer.commit(offsets=[where], asynchronous=False)
-        text = apache_kafka.tool(group.bootstrap, 'consumer.ConsoleConsumer', '--topic', '__consumer_offsets', '--from-beginning',
-                                 '--timeout-ms', '5000', '--formatter', 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter')
+        ends = {partition: consumer.get_watermark_offsets(clients.confluent_kafka.TopicPartition('__consumer_offsets', partition))[1]
+                for partition in consumer.list_topics('__consumer_offsets').topics['__consumer_offsets'].partitions}
+        # With --partition, the tool joins no group, whose records would count too.
+        text = ''.join(apache_kafka.tool(group.bootstrap, 'consumer.ConsoleConsumer', '--topic', '__consumer_offsets', '--from-beginning',
+                                         '--partition', str(partition), '--max-messages', str(end),
+                                         '--formatter', 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter')
+                       for partition, end in ends.items() if end)
         records = [json.loads(line) for line in text.replace('}{"key"', '}\n{"key"').splitlines() if line]
         found = [record['value']['data']['offset'] for record in records
                  if record['key']['data'] == {'group': group.name, 'topic': group.topic, 'partition': 2}]
