@@ -139,7 +139,7 @@ ErrorCode Coordinator::check_partition(const ShareKey& key) const {
 }
 
 void Coordinator::initialize(const Now& now, Token token, const ShareKey& key, std::int32_t state_epoch,
-                             std::int64_t start) {
+                             std::int64_t start, std::int32_t log_epoch) {
     if (key.partition < 0)
         return respond(token, result_of(key, ErrorCode::invalid_request, "The partition is negative."));
     submit(now, key,
@@ -152,6 +152,7 @@ void Coordinator::initialize(const Now& now, Token token, const ShareKey& key, s
                 fresh.snapshot_epoch = entry.state ? entry.state->snapshot_epoch + 1 : 0;
                 fresh.state_epoch = state_epoch;
                 fresh.start_offset = start;
+                fresh.writer_epoch = log_epoch;
                 if (start >= 0) fresh.delivery_complete_count = 0;
                 fresh.create_timestamp = fresh.write_timestamp = at.wall;
                 return {result_of(share_key), StateRecord{share_key, std::move(fresh)}};

@@ -65,9 +65,9 @@ public:
     // ---- requests; responses come from take_ready(). Errors: INVALID_REQUEST, UNKNOWN_TOPIC_OR_PARTITION.
 
     /// Creates or resets the state. A `start` of -1 lets the partition leader choose the start offset.
-    /// Error: FENCED_STATE_EPOCH.
+    /// `log_epoch` is the leader epoch of the log that `start` refers to. Error: FENCED_STATE_EPOCH.
     void initialize(const Now& now, Token token, const ShareKey& key, std::int32_t state_epoch,
-                    std::int64_t start);
+                    std::int64_t start, std::int32_t log_epoch = -1);
     /// Reads the state and fences leaders with older epochs. Error: FENCED_LEADER_EPOCH.
     void read(const Now& now, Token token, const ShareKey& key, std::int32_t leader_epoch);
     /// Errors of write(): FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH.

@@ -85,6 +85,18 @@ struct ShareFetchFixture : NodeFixture {
         QVERIFY(call(1, request, written, 1).has_value());
         QCOMPARE(stored_start(), start);
     }
+    /// Sets the start offset as an administrator does.
+    void reset_offset(std::int64_t start) {
+        wire::InitializeShareGroupStateRequest request;
+        request.group_id = "workers";
+        request.topics.emplace_back().topic_id = topic;
+        auto& partition = request.topics[0].partitions.emplace_back();
+        partition.state_epoch = -1;
+        partition.start_offset = start;
+        wire::InitializeShareGroupStateResponse response;
+        QVERIFY(call(1, request, response, 0).has_value());
+        QCOMPARE(stored_start(), start);
+    }
     void write(int count) {
         for (int i = 0; i < count; ++i) {
             client::ProducerRecord record;
@@ -318,13 +330,20 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(is_discarded(), share_timeout_ms);
     }
 
+    void records_that_replace_truncated_ones_are_delivered_data() {
+        QTest::addColumn<bool>("is_reset");
+        QTest::newRow("after acknowledgements") << false;
+        QTest::newRow("after an offset reset") << true;
+    }
     void records_that_replace_truncated_ones_are_delivered() {
+        QFETCH(bool, is_reset);
         ShareFetchFixture rig(1);
         rig.prepare();
         rig.write(4);
         Worker worker(rig, "a");
         QVERIFY(worker.join());
         rig.store_state(6, 7);
+        if (is_reset) rig.reset_offset(6);
         rig.stop(1);
         rig.start(1);
         QTRY_VERIFY(rig.ready() && rig.leader("orders", 0) == 1);

@@ -138,6 +138,7 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
     const auto led = broker_.replicas().leader_of(entry->key.topic, entry->key.partition);
     if (!led) return false;
     // The state covers only records that were committed when it was written. Later epochs hold other records.
+    // As in KIP-320, a record that one unclean election dropped and the next one brought back stays skipped.
     const auto written =
         state.writer_epoch < 0 ? std::nullopt : end_of_epoch(**led, base::LeaderEpoch(state.writer_epoch));
     const std::int64_t valid_end = (written ? written->end : (*led)->log_end()).value;
