@@ -47,6 +47,15 @@ Result<> enrich_producers(ProducerState& producers, Segment& active, const LogCo
     return {};
 }
 
+/// A full disk must not prevent the start. Without its file, the index is rebuilt when it is needed.
+Result<> store_or_drop_index(Segment& segment, Disk& disk) {
+    const auto written = segment.write_index();
+    segment.unload_index();
+    if (written) return {};
+    base::log::warn("storage", "{}", written.error().detail);
+    return disk.remove(segment.path(".index"));
+}
+
 } // namespace
 
 Result<std::unique_ptr<Log>> Log::open(Disk& disk, const base::Clock& clock, fs::path folder,
@@ -260,8 +269,7 @@ Result<bool> Log::scan(Segment& segment, bool last) {
     if (auto cut = segment.truncate(good); !cut) return cut.error();
     recovery_.truncated_bytes += size - good;
     if (!last && good == size) {
-        if (auto written = segment.write_index(); !written) return written.error();
-        segment.unload_index();
+        if (auto stored = store_or_drop_index(segment, disk_); !stored) return stored.error();
     }
     return good == size;
 }

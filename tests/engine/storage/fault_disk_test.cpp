@@ -195,6 +195,23 @@ private slots:
         QCOMPARE(text_of(rig.disk, other / "log"), std::string("kept"));
     }
 
+    void a_log_recovers_on_a_full_disk() {
+        FaultDiskFixture rig;
+        base::ManualClock clock;
+        LogConfig config;
+        config.segment_bytes = 200;
+        const auto open = [&] {
+            return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
+        };
+        auto log = open();
+        for (int i = 0; i < 3; ++i) QVERIFY(test::append(**log, test::batch_of(9, "value", 1000)));
+        log->reset();
+        rig.disk.set(rig.node, {.full = true});
+        log = open();
+        QVERIFY(log);
+        QCOMPARE(test::batches(**log, Offset(0)).size(), std::size_t{3});
+    }
+
     void a_full_disk_rejects_growth_but_allows_reads_and_recovers() {
         FaultDiskFixture rig;
         rig.put(rig.node / "log", "there");
