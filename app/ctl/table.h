@@ -85,6 +85,7 @@ Commands workload_commands();
 /// An option of `context add` and `context set` that sets a client property.
 struct ContextOption : Option {
     const char* property;
+    const char* required_option = nullptr; ///< This one has no effect unless that one is set.
     /// If set, the value is a user name. The property becomes USER:PASSWORD, and this prompts for the
     /// password.
     const char* password_prompt = nullptr;

@@ -203,6 +203,9 @@ class Safety(Case):
 
 
 class Glue(Case):
+    def test_a_context_refuses_an_option_of_a_registry_that_it_does_not_use(self):
+        self.assertIn('--glue-region requires --glue-registry', self.ctl('context add g -b localhost:1 --glue-region us-east-1', code=2))
+
     def test_a_context_manages_a_glue_registry_and_an_msk_cluster_resolves_its_ids(self):
         account = self.enterContext(aws.Account(str(self.folder / 'account')))
         os.environ.update(account.root)

@@ -57,6 +57,10 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
                     listener.value_or("scram"), fmt::join(names, ", ")));
 }
 
+bool has_context_property(const api::Context& context, const std::string& key) {
+    return context.properties.contains(key) || std::ranges::count(context.secret_keys, key) > 0;
+}
+
 base::Result<> apply_context_flags(const Invocation& call, api::Context& context) {
     for (const auto& [on, off] :
          {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production")})
@@ -73,9 +77,21 @@ base::Result<> apply_context_flags(const Invocation& call, api::Context& context
         context.prometheus_ports.push_back(static_cast<std::uint16_t>(*port));
     }
     for (const std::string& key : call.values("--delete-property")) {
-        if (!context.properties.contains(key) && std::ranges::count(context.secret_keys, key) == 0)
+        if (!has_context_property(context, key))
             return context_edit_error(fmt::format("The context {} has no property {}.", context.name, key));
         set_property(context, key, std::nullopt);
+    }
+    return {};
+}
+
+base::Result<> check_required_options(const Invocation& call, api::Context& context) {
+    const auto options = from_features(&Feature::context_options);
+    for (const ContextOption& option : options) {
+        if (!option.required_option || call.value(option.name).value_or("").empty()) continue;
+        const auto required =
+            std::ranges::find(options, std::string_view(option.required_option), &Option::name);
+        if (!has_context_property(context, required->property))
+            return context_edit_error(fmt::format("{} requires {}.", option.name, option.required_option));
     }
     return {};
 }
@@ -116,7 +132,7 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
 
 /// Applies the options, and saves the context only if it is valid. It does not connect.
 int edit_and_save_context(const Invocation& call, api::Context context, const std::string& confirmation) {
-    for (const auto step : {apply_connection_options, apply_context_flags})
+    for (const auto step : {apply_connection_options, apply_context_flags, check_required_options})
         if (const auto applied = step(call, context); !applied) return usage_error(applied.error().detail);
     if (context.bootstrap_servers.empty())
         return usage_error(

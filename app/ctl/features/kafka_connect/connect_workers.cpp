@@ -136,10 +136,10 @@ Feature kafka_connect_feature() {
         .commands = {connect_worker_commands, connector_commands, plugin_commands},
         .context_options = {
             {{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"}, "connect.url"},
-            {{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"}, "connect.basic.auth.user.info", "Kafka Connect password: "},
-            {{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"}, "connect.ssl.ca.location"},
+            {{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"}, "connect.basic.auth.user.info", "--connect-url", "Kafka Connect password: "},
+            {{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"}, "connect.ssl.ca.location", "--connect-url"},
             {{"--msk-connect", "REGION", "Show this cluster's connectors in MSK Connect"}, "msk.connect.region"},
-            {{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "msk.connect.endpoint"}},
+            {{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "msk.connect.endpoint", "--msk-connect"}},
         .layout_options = {{"--connect", "", "Run a Kafka Connect worker, with its REST API on port 8083; install it first with `plugin install connect`"}},
         .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
             if (call.has("--connect")) layout.connect_workers = std::max(1, layout.connect_workers);

@@ -330,11 +330,11 @@ Feature schema_registry_feature() {
         .commands = {schema_commands},
         .context_options = {
             {{"--schema-registry-url", "URL", "Use this Confluent-compatible schema registry"}, "schema.registry.url"},
-            {{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"}, "schema.registry.basic.auth.user.info", "Schema registry password: "},
-            {{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"}, "schema.registry.ssl.ca.location"},
+            {{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"}, "schema.registry.basic.auth.user.info", "--schema-registry-url", "Schema registry password: "},
+            {{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"}, "schema.registry.ssl.ca.location", "--schema-registry-url"},
             {{"--glue-registry", "NAME", "Use this registry of AWS Glue"}, "glue.registry.name"},
-            {{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"}, "glue.region"},
-            {{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "glue.endpoint"}},
+            {{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"}, "glue.region", "--glue-registry"},
+            {{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "glue.endpoint", "--glue-registry"}},
         .layout_options = {{"--schema-registry", "", "Serve Confluent's Schema Registry API on port 8081"}},
         .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
             layout.schema_registry |= call.has("--schema-registry");

@@ -128,10 +128,10 @@ Feature sql_feature() {
         .commands = {sql_commands, sql_server_commands},
         .context_options = {
             {{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"}, "ksql.url"},
-            {{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"}, "ksql.basic.auth.user.info", "ksqlDB password: "},
-            {{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"}, "ksql.ssl.ca.location"},
+            {{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"}, "ksql.basic.auth.user.info", "--ksql-url", "ksqlDB password: "},
+            {{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"}, "ksql.ssl.ca.location", "--ksql-url"},
             {{"--sql-servers", "N", "Run N SQL servers on this machine while the window or `sql` uses the context"}, "sql.servers"},
-            {{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"}, "sql.service.id"}},
+            {{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"}, "sql.service.id", "--sql-servers"}},
         .layout_options = {{"--sql", "", "Run a streaming SQL server, with its REST API on port 8088; install it first with `components install sql`"}},
         .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
             if (call.has("--sql")) layout.sql_servers = std::max(1, layout.sql_servers);
