@@ -120,7 +120,7 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
     }
     for (const ContextOption& option : from_features(&Feature::context_options)) {
         const auto user = call.value(option.name);
-        if (!user || !option.password_prompt) continue;
+        if (!user || user->empty() || !option.password_prompt) continue;
         const std::string password = read_secret(option.password_prompt);
         if (password.empty())
             return context_edit_error(
