@@ -55,7 +55,8 @@ def traced(test):
 
 def detects(test, number):
     """A test with threads must fail twice, so that a busy machine does not count as a detection."""
-    return not any(run(test, RIPARIUM_MUTANT=str(number))[0] for _ in range(2 if test.uses_threads else 1))
+    fails = not any(run(test, RIPARIUM_MUTANT=str(number))[0] for _ in range(2 if test.uses_threads else 1))
+    return fails and run(test)[0]  # The same functions must pass without the mutation.
 
 
 def is_detected(number, tests, seconds):
