@@ -141,7 +141,8 @@ Result<> Log::load_folder() {
 
 void Log::load_aborted(const fs::path& file, Offset base) {
     const auto bytes = read_file(disk_, file);
-    const bool good = bytes && aborted_.load(*bytes);
+    // A segment without aborts has no index, so an empty one has lost its entries.
+    const bool good = bytes && !bytes->empty() && aborted_.load(*bytes);
     if (!good && !untrusted_from_) untrusted_from_ = base;
 }
 

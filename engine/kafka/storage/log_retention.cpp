@@ -62,12 +62,16 @@ Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
     if (compacting_) return RetentionResult(); // Wait until compaction ends.
     if (tiering_ && tiering_->job_) return RetentionResult();
     const bool limited = config_.delete_old && (!config_.remote_storage || config_.remote_copy_disabled);
-    const auto count = expired_segments(high_watermark, limited ? config_.retention_ms : unlimited,
-                                        limited ? config_.retention_bytes : unlimited);
+    auto count = expired_segments(high_watermark, limited ? config_.retention_ms : unlimited,
+                                  limited ? config_.retention_bytes : unlimited);
     if (!count) return count.error();
     if (*count == 0) return RetentionResult();
     if (*count == segments_.size()) {
-        if (auto rolled = roll_for_retention(); !rolled) return rolled.error();
+        if (auto rolled = roll_for_retention(); !rolled) {
+            // Deleting the closed segments frees the space that the next attempt needs.
+            if (--*count == 0) return rolled.error();
+            base::log::warn("storage", "{}", rolled.error().detail);
+        }
     }
     set_log_start_offset(segments_[*count]->base_offset());
     if (tiering_) {
@@ -81,7 +85,13 @@ Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
 }
 
 Result<> Log::roll_for_retention() {
-    if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved;
+    if (auto saved = write_aborted(segments_.size() - 1); !saved) {
+        // Without a remote tier the segment is deleted next, which a full disk must not prevent. If it
+        // survives a crash, the empty index makes recovery find its aborts again.
+        if (config_.remote_storage || !disk_.open(active().path(".txnindex"), OpenMode::truncate))
+            return saved;
+        base::log::warn("storage", "{}", saved.error().detail);
+    }
     roll();
     tail_ = current_tail();
     // Create the new segment before deleting the others, because its name preserves the next offset.

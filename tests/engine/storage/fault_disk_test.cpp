@@ -5,6 +5,7 @@
 #include "kafka/storage/log_dir.h"
 #include "log_rig.h"
 #include "support/test_program.h"
+#include "tiered_rig.h"
 
 #include <QTemporaryDir>
 #include <fstream>
@@ -210,6 +211,19 @@ private slots:
         log = open();
         QVERIFY(log);
         QCOMPARE(test::batches(**log, Offset(0)).size(), std::size_t{3});
+    }
+
+    void retention_deletes_the_closed_segments_on_a_full_disk() {
+        FaultDiskFixture rig;
+        base::ManualClock clock;
+        LogConfig config;
+        config.retention_bytes = 0;
+        config.segment_bytes = 170;
+        auto log = Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
+        for (int i = 0; i < 4; ++i) QVERIFY(test::append(**log, test::TieredLog::batch_at(i)));
+        rig.disk.set(rig.node, {.full = true});
+        QVERIFY((*log)->apply_retention(Offset(4)));
+        QCOMPARE((*log)->log_start_offset(), Offset(2));
     }
 
     void a_full_disk_rejects_growth_but_allows_reads_and_recovers() {

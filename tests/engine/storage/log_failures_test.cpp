@@ -278,7 +278,8 @@ private slots:
         for (const int offset : {2, 3, 4}) QVERIFY(append(*rig.log, TieredLog::batch_at(offset), 1));
         QVERIFY(rig.log->close());
         const auto index = rig.disk.content(rig.segment(2, ".txnindex"));
-        for (const int base : {2, 4}) rig.disk.put(rig.segment(base, ".txnindex"), {1});
+        rig.disk.put(rig.segment(2, ".txnindex"), {});
+        rig.disk.put(rig.segment(4, ".txnindex"), {1});
         QCOMPARE(rig.open_clean()->aborted().entries(), rig.log->aborted().entries());
         QCOMPARE(rig.disk.content(rig.segment(2, ".txnindex")), index);
     }
