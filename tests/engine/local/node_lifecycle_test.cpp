@@ -62,6 +62,20 @@ private slots:
         QVERIFY(is<api::Done>(watch.ask(api::SetNetworkRules{std::vector<std::string>{"10.0.0.0/8"}})));
         QVERIFY(watch.ask(api::TryConnection{}).get<api::Failed>().detail.starts_with("No network rule"));
     }
+    void a_broker_that_is_being_removed_stays_down() {
+        const api::NodeRef broker{NodeKind::broker, 2};
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        QVERIFY(is<api::Done>(watch.ask(api::KillNode{broker})));
+        // The removal then waits for the controller to unregister the broker.
+        QVERIFY(is<api::Done>(watch.ask(api::FreezeNode{{NodeKind::controller, 101}})));
+        const api::RequestId removal = session.submit(api::RemoveBroker{2});
+        QVERIFY(watch.ask(api::StartNode{broker}).get<api::Failed>().detail.ends_with("is being removed."));
+        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
+        QVERIFY(is<api::Done>(watch.finished.at(removal)));
+    }
     void running_operations_finish_when_the_cluster_stops() {
         api::SwitchListeners secure;
         secure.plan.tls = secure.plan.in_cluster_tls = true;

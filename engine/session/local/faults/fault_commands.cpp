@@ -244,12 +244,14 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) 
     clear_network_and_disk_faults();
     std::vector<NodeHost*> frozen, dead;
     for (NodeHost* node : fleet_.all()) {
+        if (node->being_removed()) continue;
         if (node->frozen()) frozen.push_back(node);
         if (node->state() == NodeHost::State::down && !node->busy()) dead.push_back(node);
     }
     const auto all_online = [this] {
-        return std::ranges::all_of(fleet_.all(),
-                                   [this](const NodeHost* node) { return aggregator_.online(node->ref()); });
+        return std::ranges::all_of(fleet_.all(), [this](const NodeHost* node) {
+            return node->being_removed() || aggregator_.online(node->ref());
+        });
     };
     auto done = make_completion_barrier(
         frozen.size() + dead.size() + 1, [this, request_id, all_online](const Result<>& result) {

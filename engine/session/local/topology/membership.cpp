@@ -321,6 +321,7 @@ void Membership::await_drained(api::RequestId request_id, std::int32_t broker) {
 
 void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
+    node->set_being_removed(true);
     cluster_.nodes.stop(*node, [this, request_id, broker](const Result<>&) {
         if (cluster_.waits.closed())
             return finish_removal(request_id, cluster_stopped()); // The admin client is disconnected.
@@ -375,6 +376,8 @@ void Membership::remove_folder(const std::filesystem::path& folder, std::functio
 }
 
 void Membership::finish_removal(api::RequestId request_id, const Result<>& result) {
+    if (NodeHost* kept = cluster_.fleet.node({NodeKind::broker, leaving_broker_}))
+        kept->set_being_removed(false);
     leaving_broker_ = -1;
     cluster_.responder.respond(request_id, result);
 }

@@ -87,8 +87,9 @@ std::function<void(Result<>)> NodeHost::on_control_thread(std::function<void(con
 
 void NodeHost::open(Done done) {
     enqueue([this, done = std::move(done)] {
-        if (runtime_) {
-            done(base::Error(base::ErrorCategory::aborted, config_.name + " is running."));
+        if (runtime_ || being_removed_) {
+            done(base::Error(base::ErrorCategory::aborted,
+                             config_.name + (runtime_ ? " is running." : " is being removed.")));
             return run_next();
         }
         running_config_.reset();

@@ -40,6 +40,9 @@ public:
     /// The state after the last completed operation. busy() reports one in progress.
     State state() const { return state_; }
     bool busy() const { return busy_; }
+    /// While the node is being removed, open() fails, so that it is down when it is destroyed.
+    void set_being_removed(bool value) { being_removed_ = value; }
+    bool being_removed() const { return being_removed_; }
     api::NodeRef ref() const { return ref_; }
     const node::Config& config() const { return config_; }
     /// Takes effect at the next open().
@@ -87,6 +90,7 @@ private:
     State state_ = State::down;
     bool busy_ = false;
     bool frozen_ = false;
+    bool being_removed_ = false;
     std::function<void()> on_stopped_; ///< The callback of a stop in progress.
     std::deque<std::function<void()>> queue_;
 };
