@@ -116,7 +116,8 @@ public:
         for (std::int32_t i = 1; i <= brokers; ++i)
             configs_.emplace(i,
                              node(i, "broker", plan->endpoints[static_cast<std::size_t>(i - 1)][0], i - 1));
-        for (const auto& endpoints : plan->endpoints) links_.place(endpoints[0], 1);
+        links_.place(controller.endpoint, controller_id); // Each node has its own AZ.
+        for (const auto& [id, config] : configs_) links_.place(config.endpoint, id);
         loop_.start();
         start_controller();
         for (const auto& [id, config] : configs_) start(id);
@@ -169,6 +170,9 @@ public:
     /// Injects a disk fault into the broker, or clears it if none is given.
     void set_disk(std::int32_t id, storage::DiskFault fault = {}) {
         disk_.set(id == controller_id ? controller_config_.folder : configs_.at(id).folder, fault);
+    }
+    void set_controller_link(std::int32_t id, net::LinkState state) {
+        links_.set_both(id, controller_id, state);
     }
     const base::Result<>& started() const { return started_; }
     bool online(std::int32_t id) {

@@ -3,6 +3,7 @@
 #ifndef Q_MOC_RUN
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/groups/share_fetch.h"
+#include "kafka/wire/messages/groups/share_group_offsets.h"
 #include "kafka/wire/messages/groups/share_groups.h"
 #include "kafka/wire/messages/groups/share_state.h"
 #include "support/node_rig.h"
@@ -85,17 +86,21 @@ struct ShareFetchFixture : NodeFixture {
         QVERIFY(call(1, request, written, 1).has_value());
         QCOMPARE(stored_start(), start);
     }
-    /// Sets the start offset as an administrator does.
-    void reset_offset(std::int64_t start) {
-        wire::InitializeShareGroupStateRequest request;
+    /// Sets the start offset as an administrator does. Broker 1 must be the group's coordinator.
+    ErrorCode reset_offset(std::int64_t start, const std::string& name = "orders",
+                           std::int32_t partition = 0) {
+        wire::AlterShareGroupOffsetsRequest request;
         request.group_id = "workers";
-        request.topics.emplace_back().topic_id = topic;
-        auto& partition = request.topics[0].partitions.emplace_back();
-        partition.state_epoch = -1;
-        partition.start_offset = start;
-        wire::InitializeShareGroupStateResponse response;
-        QVERIFY(call(1, request, response, 0).has_value());
-        QCOMPARE(stored_start(), start);
+        request.topics.emplace_back().topic_name = name;
+        request.topics[0].partitions.emplace_back().start_offset = start;
+        request.topics[0].partitions[0].partition_index = partition;
+        wire::AlterShareGroupOffsetsResponse response;
+        const auto is_answered = [&] {
+            response = {};
+            return call(1, request, response, 0) && response.error_code == 0;
+        };
+        if (!QTest::qWaitFor(is_answered, share_timeout_ms)) return ErrorCode::request_timed_out;
+        return static_cast<ErrorCode>(response.responses.at(0).partitions.at(0).error_code);
     }
     void write(int count) {
         for (int i = 0; i < count; ++i) {
@@ -341,9 +346,10 @@ private slots:
         rig.prepare();
         rig.write(4);
         Worker worker(rig, "a");
+        if (is_reset) QCOMPARE(rig.reset_offset(6), ErrorCode::none);
         QVERIFY(worker.join());
-        rig.store_state(6, 7);
-        if (is_reset) rig.reset_offset(6);
+        if (!is_reset) rig.store_state(6, 7);
+        QCOMPARE(rig.stored_start(), std::int64_t{6});
         rig.stop(1);
         rig.start(1);
         QTRY_VERIFY(rig.ready() && rig.leader("orders", 0) == 1);
@@ -351,6 +357,33 @@ private slots:
         QTRY_VERIFY(rig.run(rig.client().list_offsets("orders", {0}, -1)).has_value());
         rig.write(5);
         QCOMPARE(worker.acquire(), (Acquired{{4, 8}}));
+    }
+
+    void an_offset_reset_needs_the_leader_to_confirm_its_epoch() {
+        ShareFetchFixture rig(2, {{"broker.session.timeout.ms", "60000"},
+                                  {"offsets.topic.replication.factor", "1"},
+                                  {"share.coordinator.state.topic.replication.factor", "1"}});
+        rig.prepare();
+        client::NewTopic payments;
+        payments.name = "payments";
+        payments.partitions = 2;
+        payments.replication_factor = 1;
+        QVERIFY(rig.run(rig.client().create_topic(payments)).has_value());
+        QTRY_VERIFY(rig.leader("payments", 0) > 0);
+        const std::int32_t on_broker_2 = rig.leader("payments", 0) == 2 ? 0 : 1;
+        rig.stop(2);
+        QCOMPARE(rig.reset_offset(0, "payments", 1 - on_broker_2), ErrorCode::none);
+        rig.start(2);
+        QTRY_COMPARE(rig.leader("payments", on_broker_2), 2);
+
+        // Broker 1 has both coordinators, and misses the next leader epoch.
+        rig.set_controller_link(1, {.cut = true});
+        rig.kill(2);
+        rig.start(2);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.online(2), share_timeout_ms);
+        QCOMPARE(rig.reset_offset(0, "payments", on_broker_2), ErrorCode::leader_not_available);
+        rig.set_controller_link(1, {});
+        QCOMPARE(rig.reset_offset(0, "payments", on_broker_2), ErrorCode::none);
     }
 
     void spaces_around_a_group_config_are_ignored() {

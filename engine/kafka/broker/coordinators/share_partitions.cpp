@@ -152,8 +152,8 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
         fail(*here, member_error(reset.error()));
         on_change_(here->key);
     };
-    broker_.coordinators().persister().initialize(entry->key, state.state_epoch,
-                                                  std::min(state.start_offset, valid_end), read_again);
+    broker_.coordinators().persister().reset(entry->key, entry->epoch, state.state_epoch,
+                                             std::min(state.start_offset, valid_end), read_again);
     return true;
 }
 

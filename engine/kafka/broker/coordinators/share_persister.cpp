@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/coordinators/coordinators.h"
+#include "kafka/wire/messages/list_offsets.h"
 
 #include <algorithm>
 #include <map>
@@ -146,6 +147,63 @@ private:
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
+/// Finds the current leader epoch of a partition. This broker's metadata can lag, so the leader confirms it.
+/// An offset that was stored with an older epoch would look truncated, and its records would be redelivered.
+class LeaderEpochLookup {
+public:
+    using OnDone = std::function<void(base::Result<base::LeaderEpoch>)>;
+
+    explicit LeaderEpochLookup(BrokerContext& broker) : broker_(broker), timer_(broker.loop()) {}
+
+    void start(shares::ShareKey key, OnDone done) {
+        send({std::move(key), std::move(done), broker_.loop().turn_time() + share_call_timeout});
+    }
+
+private:
+    struct Call {
+        shares::ShareKey key;
+        OnDone done;
+        base::Instant until;
+    };
+
+    void send(const Call& call) {
+        const auto* partition =
+            broker_.image().partition(call.key.topic, base::PartitionIndex(call.key.partition));
+        if (!partition || partition->leader == base::no_broker) return retry_later(call);
+        const auto request = std::make_shared<wire::OffsetForLeaderEpochRequest>();
+        request->topics.emplace_back().topic = broker_.image().topic(call.key.topic)->name;
+        auto& query = request->topics[0].partitions.emplace_back();
+        query.partition = call.key.partition;
+        query.current_leader_epoch = query.leader_epoch = partition->leader_epoch.value;
+        const auto response = std::make_shared<wire::OffsetForLeaderEpochResponse>();
+        const auto on_response = [this, call, response, epoch = partition->leader_epoch,
+                                  alive = std::weak_ptr(alive_)](const base::Result<>& called) {
+            if (alive.expired()) return;
+            const bool has_result =
+                called && response->topics.size() == 1 && response->topics[0].partitions.size() == 1;
+            if (has_result && response->topics[0].partitions[0].error_code == 0) return call.done(epoch);
+            retry_later(call);
+        };
+        broker_.coordinators().calls().call(partition->leader, request, response,
+                                            wire::OffsetForLeaderEpochRequest::api.versions.max, on_response);
+    }
+
+    void retry_later(const Call& call) {
+        if (broker_.loop().turn_time() >= call.until)
+            return call.done(base::Error(ErrorCode::leader_not_available));
+        calls_to_retry_.push_back(call);
+        if (timer_.armed()) return;
+        timer_.set_after(share_retry_backoff, [this] {
+            for (const Call& one : std::exchange(calls_to_retry_, {})) send(one);
+        });
+    }
+
+    BrokerContext& broker_;
+    std::vector<Call> calls_to_retry_;
+    net::Timer timer_;
+    std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+};
+
 /// Adapts a callback that needs only success or failure.
 auto status_only(SharePersister::OnDone done) {
     return [done = std::move(done)](const auto& outcome) {
@@ -160,13 +218,15 @@ auto status_only(SharePersister::OnDone done) {
 
 struct SharePersister::Calls {
     explicit Calls(BrokerContext& broker)
-        : initialize(broker), remove(broker), read(broker), write(broker), summarize(broker) {}
+        : initialize(broker), remove(broker), read(broker), write(broker), summarize(broker),
+          leader_epoch(broker) {}
 
     BatchedCalls<wire::InitializeShareGroupStateRequest, wire::InitializeShareGroupStateResponse> initialize;
     BatchedCalls<wire::DeleteShareGroupStateRequest, wire::DeleteShareGroupStateResponse> remove;
     BatchedCalls<wire::ReadShareGroupStateRequest, wire::ReadShareGroupStateResponse> read;
     BatchedCalls<wire::WriteShareGroupStateRequest, wire::WriteShareGroupStateResponse> write;
     BatchedCalls<wire::ReadShareGroupStateSummaryRequest, wire::ReadShareGroupStateSummaryResponse> summarize;
+    LeaderEpochLookup leader_epoch;
 };
 
 SharePersister::SharePersister(BrokerContext& broker) : calls_(std::make_unique<Calls>(broker)) {}
@@ -175,7 +235,17 @@ SharePersister::~SharePersister() = default;
 
 void SharePersister::initialize(shares::ShareKey key, std::int32_t state_epoch, std::int64_t start,
                                 OnDone done) {
+    if (start < 0) return reset(std::move(key), base::LeaderEpoch(-1), state_epoch, start, std::move(done));
+    calls_->leader_epoch.start(key, [=, this](const base::Result<base::LeaderEpoch>& epoch) {
+        if (!epoch) return done(epoch.error());
+        reset(key, *epoch, state_epoch, start, done);
+    });
+}
+
+void SharePersister::reset(shares::ShareKey key, base::LeaderEpoch leader_epoch, std::int32_t state_epoch,
+                           std::int64_t start, OnDone done) {
     wire::InitializeShareGroupStateRequest::PartitionData data;
+    data.log_epoch = leader_epoch.value;
     data.state_epoch = state_epoch;
     data.start_offset = start;
     calls_->initialize.enqueue(std::move(key), data, status_only(std::move(done)));

@@ -32,6 +32,7 @@ public:
     using OnDone = std::function<void(base::Result<>)>;
 
     /// Called by the group coordinator. `start` is -1 if the group has no start offset yet.
+    /// Any other offset is stored with the epoch of the partition's leader. Error: LEADER_NOT_AVAILABLE.
     void initialize(shares::ShareKey key, std::int32_t state_epoch, std::int64_t start, OnDone done);
     void remove(shares::ShareKey key, OnDone done);
 
@@ -39,6 +40,9 @@ public:
     using State = wire::ReadShareGroupStateResponse::PartitionResult;
     void read(shares::ShareKey key, base::LeaderEpoch leader_epoch,
               std::function<void(base::Result<State>)> done);
+    /// Replaces the state with one that starts at `start` in the log of `leader_epoch`.
+    void reset(shares::ShareKey key, base::LeaderEpoch leader_epoch, std::int32_t state_epoch,
+               std::int64_t start, OnDone done);
     /// `change.partition` is set from `key`.
     using Change = wire::WriteShareGroupStateRequest::PartitionData;
     void write(shares::ShareKey key, Change change, OnDone done);

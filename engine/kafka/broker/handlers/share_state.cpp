@@ -91,10 +91,9 @@ void handle_initialize_share_group_state(BrokerContext& broker, node::Request re
     handle_share_state_request<wire::InitializeShareGroupStateRequest,
                                wire::InitializeShareGroupStateResponse>(
         broker, std::move(request),
-        [&](Core& core, const Core::Now& now, Core::Token token, const auto& key, const auto& requested) {
-            const auto* partition = broker.image().partition(key.topic, base::PartitionIndex(key.partition));
+        [](Core& core, const Core::Now& now, Core::Token token, const auto& key, const auto& requested) {
             core.initialize(now, token, key, requested.state_epoch, requested.start_offset,
-                            partition ? partition->leader_epoch.value : -1);
+                            requested.log_epoch);
         });
 }
 
