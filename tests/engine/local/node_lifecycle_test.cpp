@@ -76,6 +76,38 @@ private slots:
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
         QVERIFY(is<api::Done>(watch.finished.at(removal)));
     }
+    void a_broker_whose_drain_is_cancelled_is_kept() {
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        api::ReassignPartitions place;
+        place.moves = {{"orders", 0, {2, 1}}};
+        place.wait_for_completion = true;
+        QVERIFY(is<api::Done>(watch.ask(place)));
+        // The drain then waits for its only possible target.
+        QVERIFY(is<api::Done>(watch.ask(api::StopNode{{NodeKind::broker, 3}})));
+        const api::RequestId removal = session.submit(api::RemoveBroker{2});
+        QVERIFY(watch.wait_for([&] { return !watch.partitions[{"orders", 0}].adding.empty(); }));
+
+        api::ReassignPartitions cancel;
+        cancel.moves = {{"orders", 0, {}}};
+        QVERIFY(is<api::Done>(watch.ask(cancel)));
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
+        QVERIFY(watch.finished.at(removal).get<api::Failed>().detail.starts_with("Broker 2 was not removed"));
+        QCOMPARE(watch.brokers[2].state, NodeState::online);
+    }
+    void a_removal_and_a_topic_that_needs_the_broker_do_not_both_succeed() {
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        const api::RequestId removal = session.submit(api::RemoveBroker{2});
+        const bool created = is<api::Done>(watch.ask(api::CreateTopic{"orders", 3, 3, {}}));
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
+        if (!created) return;
+        QVERIFY(is<api::Failed>(watch.finished.at(removal)));
+        QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::online; }));
+    }
     void running_operations_finish_when_the_cluster_stops() {
         api::SwitchListeners secure;
         secure.plan.tls = secure.plan.in_cluster_tls = true;

@@ -301,36 +301,54 @@ void Membership::remove(api::RequestId request_id, const api::RemoveBroker& comm
     if (!moves) return cluster_.responder.respond(request_id, Result<>(moves.error()));
     leaving_broker_ = command.broker;
     if (moves->empty()) return decommission(request_id, command.broker);
-    move(std::move(*moves), command.throttle,
-         [this, request_id, broker = command.broker](const Result<>& result) {
+    move(*moves, command.throttle,
+         [this, request_id, broker = command.broker,
+          ended = completion_check(*moves)](const Result<>& result) {
              if (!result) return finish_removal(request_id, result);
-             await_drained(request_id, broker);
+             await_drained(request_id, broker, ended);
          });
 }
 
-void Membership::await_drained(api::RequestId request_id, std::int32_t broker) {
+void Membership::await_drained(api::RequestId request_id, std::int32_t broker, std::function<bool()> ended) {
     constexpr auto never = std::chrono::hours(24 * 365);
-    const auto drained = [this, broker] {
-        return cluster_.aggregator.replica_count_on(base::BrokerId(broker)) == 0;
-    };
-    cluster_.waits.until(drained, never, [this, request_id, broker](bool done) {
+    cluster_.waits.until(std::move(ended), never, [this, request_id, broker](bool done) {
         if (done) return decommission(request_id, broker);
         finish_removal(request_id, cluster_stopped());
     });
 }
 
+Result<> Membership::check_drained(std::int32_t broker) const {
+    if (cluster_.aggregator.replica_count_on(base::BrokerId(broker)) == 0) return {};
+    return Error(base::ErrorCategory::aborted,
+                 fmt::format("Broker {} was not removed, because it still has replicas: partitions were "
+                             "created or a reassignment was changed meanwhile. Remove it again.",
+                             broker));
+}
+
 void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
+    if (const auto drained = check_drained(broker); !drained) return finish_removal(request_id, drained);
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     node->set_being_removed(true);
-    cluster_.nodes.stop(*node, [this, request_id, broker](const Result<>&) {
+    const bool was_running = node->state() != NodeHost::State::down;
+    const auto abort_unless_drained = [this, request_id, broker, node, was_running] {
+        const auto drained = check_drained(broker);
+        if (drained) return false;
+        finish_removal(request_id, drained);
+        if (was_running) cluster_.nodes.start(*node, [](const Result<>&) {});
+        return true;
+    };
+    cluster_.nodes.stop(*node, [=, this](const Result<>&) {
         if (cluster_.waits.closed())
             return finish_removal(request_id, cluster_stopped()); // The admin client is disconnected.
+        // Until it stopped, the broker could get a new partition and acknowledge its records.
+        if (abort_unless_drained()) return;
         const auto operation = [broker](client::ClusterClient& client) {
             return client.unregister_broker(broker);
         };
-        cluster_.admin.execute(operation, [this, request_id, broker](const Result<>& result) {
+        cluster_.admin.execute(operation, [=, this](const Result<>& result) {
             if (!result) return finish_removal(request_id, result);
-            remove_broker_state(request_id, broker);
+            // Until it was unregistered, it could be chosen as a follower.
+            if (!abort_unless_drained()) remove_broker_state(request_id, broker);
         });
     });
 }

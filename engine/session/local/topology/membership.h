@@ -54,7 +54,8 @@ private:
     std::function<bool()> completion_check(std::vector<client::Reassignment> moves) const;
     void await_reassignment(api::RequestId request_id, const std::vector<client::Reassignment>& moves,
                             std::function<bool()> ended);
-    void await_drained(api::RequestId request_id, std::int32_t broker);
+    void await_drained(api::RequestId request_id, std::int32_t broker, std::function<bool()> ended);
+    base::Result<> check_drained(std::int32_t broker) const;
     void decommission(api::RequestId request_id, std::int32_t broker);
     void remove_broker_state(api::RequestId request_id, std::int32_t broker);
     base::Result<> remove_from_topology(std::int32_t broker);
