@@ -200,6 +200,9 @@ class Safety(Case):
         self.assertEqual(seen, {'Basic ' + base64.b64encode(b'al:hunter2').decode()})
         self.assertNotIn('hunter2', str(self.ctl('context list -o json')))
         self.ctl('schema list --context c --schema-registry-url http://127.0.0.1:2', code=2)
+        run_cli('context', 'set', 'c', '--schema-registry-username', '', cwd=self.folder)
+        self.ctl('schema list --context c')
+        self.assertIn(None, seen)
 
 
 class Glue(Case):

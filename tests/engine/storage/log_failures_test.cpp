@@ -283,6 +283,17 @@ private slots:
         QCOMPARE(rig.open_clean()->aborted().entries(), rig.log->aborted().entries());
         QCOMPARE(rig.disk.content(rig.segment(2, ".txnindex")), index);
     }
+    void retention_deletes_an_active_segment_whose_aborts_cannot_be_saved() {
+        TieredLog rig(false);
+        rig.fill(4);
+        rig.config.retention_bytes = 0;
+        rig.log->set_config(rig.config);
+        LoggedLines warnings;
+        rig.disk.fail_operation(1);
+        QVERIFY(rig.log->apply_retention(Offset(4)));
+        QCOMPARE(warnings.count, 1);
+        QCOMPARE(rig.log->log_start_offset(), Offset(4));
+    }
     void an_index_that_points_past_a_batch_does_not_hide_it() {
         TieredLog rig;
         fill_and_close(rig);
