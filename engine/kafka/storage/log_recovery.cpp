@@ -56,6 +56,12 @@ Result<> store_or_drop_index(Segment& segment, Disk& disk) {
     return disk.remove(segment.path(".index"));
 }
 
+/// Retention leaves an empty transaction index on a full disk. Every start rebuilds it until it can be saved.
+bool is_marked_for_rebuild(Disk& disk, const Segment& segment) {
+    const auto index = read_file(disk, segment.path(".txnindex"));
+    return index && index->empty();
+}
+
 } // namespace
 
 Result<std::unique_ptr<Log>> Log::open(Disk& disk, const base::Clock& clock, fs::path folder,
@@ -169,7 +175,6 @@ Result<> Log::recover(bool clean, bool epochs_known) {
         const bool last = i + 1 == segments_.size();
         const bool suspect = last ? !active_good : !clean && end_of(i) > recovery_point_;
         if (!suspect && epochs_known) continue;
-        if (last && active_good) continue;
         recovery_.scanned = recovery_.scanned || suspect;
         untrusted_from_ =
             std::min(untrusted_from_.value_or(segments_[i]->base_offset()), segments_[i]->base_offset());
@@ -190,7 +195,8 @@ Result<> Log::recover(bool clean, bool epochs_known) {
     if (auto rebuilt = rebuild_producers(clean && !recovery_.scanned); !rebuilt) return rebuilt;
     if (untrusted_from_)
         for (std::size_t i = segment_holding(*untrusted_from_); i + 1 < segments_.size(); ++i)
-            if (auto saved = write_aborted(i); !saved) return saved;
+            if (auto saved = write_aborted(i); !saved && !is_marked_for_rebuild(disk_, *segments_[i]))
+                return saved;
     untrusted_from_.reset();
     return {};
 }

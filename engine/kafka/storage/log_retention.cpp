@@ -66,7 +66,8 @@ Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
                                   limited ? config_.retention_bytes : unlimited);
     if (!count) return count.error();
     if (*count == 0) return RetentionResult();
-    if (*count == segments_.size()) {
+    // An empty active segment has no file yet if the disk was full when it was rolled.
+    if (*count + (active().size() == 0 ? 1 : 0) == segments_.size()) {
         if (auto rolled = roll_for_retention(); !rolled) {
             // Deleting the closed segments frees the space that the next attempt needs.
             if (--*count == 0) return rolled.error();
@@ -92,7 +93,8 @@ Result<> Log::roll_for_retention() {
             return saved;
         base::log::warn("storage", "{}", saved.error().detail);
     }
-    roll();
+    if (active().size() > 0) roll();
+    files_.used();
     tail_ = current_tail();
     // Create the new segment before deleting the others, because its name preserves the next offset.
     if (const auto made = active().file(); !made) return made.error();

@@ -226,6 +226,43 @@ private slots:
         QCOMPARE((*log)->log_start_offset(), Offset(2));
     }
 
+    void repeated_retention_on_a_full_disk_keeps_the_next_offset() {
+        FaultDiskFixture rig;
+        base::ManualClock clock;
+        LogConfig config;
+        config.retention_bytes = 0;
+        const auto open = [&] {
+            return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
+        };
+        auto log = open();
+        QVERIFY(test::append(**log, test::batch_of(3, "x", 1000)));
+        rig.disk.set(rig.node, {.full = true});
+        for (int pass = 0; pass < 2; ++pass) QVERIFY(!(*log)->apply_retention(Offset(3)));
+        rig.disk.set(rig.node, {});
+        QCOMPARE((*log)->apply_retention(Offset(3))->segments, std::size_t{1});
+        log->reset();
+        QCOMPARE((*open())->log_end_offset(), Offset(3));
+    }
+
+    void a_log_with_an_empty_transaction_index_opens_on_a_full_disk() {
+        FaultDiskFixture rig;
+        base::ManualClock clock;
+        LogConfig config;
+        config.segment_bytes = 170;
+        const auto open = [&] {
+            return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
+        };
+        auto log = open();
+        for (int i = 0; i < 5; ++i) QVERIFY(test::append(**log, test::TieredLog::batch_at(i)));
+        log->reset();
+        QVERIFY(
+            rig.disk.open(rig.node / "t-0" / offset_file_name(Offset(2), ".txnindex"), OpenMode::truncate));
+        rig.disk.set(rig.node, {.full = true});
+        log = open();
+        QVERIFY(log);
+        QCOMPARE((*log)->aborted().entries().size(), std::size_t{1});
+    }
+
     void a_full_disk_rejects_growth_but_allows_reads_and_recovers() {
         FaultDiskFixture rig;
         rig.put(rig.node / "log", "there");
