@@ -231,15 +231,16 @@ private slots:
         QCOMPARE(error(group.delete_offsets({"jobs"}), 0), ErrorCode::none);
     }
 
-    void deleting_a_group_covers_partitions_that_are_still_being_initialized() {
+    void deleting_a_group_covers_partitions_whose_initialization_was_interrupted() {
         TwoQueues group;
         group.holds_calls = true;
         group.join("a");
         group.leave("a");
+        group.restart();
+        group.calls.clear();
         group.delete_group();
-        QCOMPARE(group.calls.at(1).partitions.size(), 2U);
-        group.core->called(group.now, group.calls[1].id, groups::ShareGroups::Codes(2));
-        group.release(); // The initialization finishes last.
+        QCOMPARE(group.calls.at(0).partitions.size(), 2U);
+        group.release();
         QVERIFY(!group.core->find("workers"));
     }
 

@@ -84,6 +84,18 @@ private slots:
         QCOMPARE(group.error_of(join), ErrorCode::not_coordinator);
     }
 
+    void no_later_change_overtakes_altered_offsets() {
+        ShareFixture group;
+        group.topics.make("jobs", 1);
+        group.holds_calls = true;
+        group.alter_offsets({"jobs"});
+        for (const auto later :
+             {group.alter_offsets({"jobs"}), group.delete_offsets({"jobs"}), group.delete_group()})
+            QCOMPARE(group.error_of(later), ErrorCode::coordinator_load_in_progress);
+        group.release();
+        QCOMPARE(group.error_of(group.delete_group()), ErrorCode::none);
+    }
+
     void a_joining_member_does_not_undo_altered_offsets() {
         ShareFixture group;
         group.topics.make("jobs", 1);

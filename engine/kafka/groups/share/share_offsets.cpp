@@ -42,6 +42,13 @@ std::vector<ShareCall::Partition> partitions_to_delete(const ShareProgress& prog
     return partitions;
 }
 
+/// An initialization can wait for the partition's leader, and would then overwrite a later change. Clients
+/// retry after this error.
+Error still_initializing() {
+    return {ErrorCode::coordinator_load_in_progress,
+            "An earlier change of the group's offsets is in progress."};
+}
+
 } // namespace
 
 base::Result<> ShareGroups::check_empty(const std::string& group, const ShareGroup& state) {
@@ -83,6 +90,9 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
             }
         }
         if (call.partitions.empty()) return response;
+        for (const auto& entry : call.partitions)
+            if (sessions.initializing[entry.topic].contains(entry.index))
+                return share_error<Response>(still_initializing());
         steps.request_init(wanted);
         for (const auto& entry : call.partitions) sessions.initializing[entry.topic].insert(entry.index);
         const auto then = [this, response, call](const Now& at, const Codes& codes,
@@ -123,6 +133,10 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                                                 ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (const auto checked = check_empty(request.group_id, steps.group()); !checked)
             return share_error<Response>(checked.error());
+        for (const auto& requested : request.topics)
+            if (const auto topic = topics_.find(requested.topic_name);
+                topic && !sessions.initializing[topic->id].empty())
+                return share_error<Response>(still_initializing());
         Response response;
         ShareCall call{0, false, request.group_id, steps.group().epoch(), {}};
         for (const auto& requested : request.topics) {
@@ -171,6 +185,8 @@ void ShareGroups::delete_group(const Now& now, Token token, const std::string& g
                                               ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (const auto checked = check_empty(group, steps.group()); !checked)
             return Deleted{checked.error().code};
+        for (const auto& [topic, indexes] : sessions.initializing)
+            if (!indexes.empty()) return Deleted{still_initializing().code};
         ShareCall call{0, false, group, steps.group().epoch(), {}};
         const ShareProgress progress = steps.group().progress();
         std::set<base::TopicId> topics = progress.deleting;
