@@ -1,5 +1,6 @@
 #include "app/ctl/cluster_runner.h"
 #include "api/commands/lifecycle_commands.h"
+#include "base/json/members.h"
 #include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
@@ -75,7 +76,7 @@ std::string ClusterRunner::ready_line() const {
         boost::json::array& found = line["found"].emplace_array();
         for (const api::Finding& finding : row_.findings) found.emplace_back(local::finding_message(finding));
     }
-    return boost::json::serialize(line);
+    return base::json_text(line);
 }
 
 int open_signalfd(const sigset_t& signals) {

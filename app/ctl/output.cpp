@@ -1,6 +1,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/external/context_options.h"
+#include "base/json/members.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -170,7 +171,7 @@ int print(std::string_view text) {
     return written ? 0 : exit_failed;
 }
 int print_json(const boost::json::value& value) {
-    return print(boost::json::serialize(value) + '\n');
+    return print(base::json_text(value) + '\n');
 }
 
 std::string pluralize(std::int64_t count, std::string_view what) {

@@ -54,6 +54,7 @@ class JsonOutput(unittest.TestCase):
             shop.ctl(*line.split())
         bootstrap = json.loads(shop.ctl('status', '-o', 'json'))['cluster']['bootstrap']
         confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}).init_transactions(120)
+        shop.ctl('consume', 'orders', '-g', os.fsdecode(b'not-utf-8-\xff'), '-n', '1')
         ripariumctl('context', 'add', 'shop', '-b', bootstrap)
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
         listed = 'topic group quota transaction acl user schema connector fault-rule certificate metrics alarm'

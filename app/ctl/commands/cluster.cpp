@@ -6,6 +6,7 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/clock.h"
+#include "base/json/members.h"
 #include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/control/default_port.h"
@@ -90,8 +91,7 @@ int cluster_events(const Invocation& call) {
         std::erase_if(events, [since_ms](const api::Event& event) { return event.time_ms < since_ms; });
     do {
         std::string lines;
-        for (const api::Event& event : events)
-            lines += boost::json::serialize(local::event_json(event)) + '\n';
+        for (const api::Event& event : events) lines += base::json_text(local::event_json(event)) + '\n';
         if (!lines.empty() && !write_stdout(lines)) return exit_failed;
         events = cluster.take_events(call.has("--follow"));
     } while (!events.empty());

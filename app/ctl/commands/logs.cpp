@@ -6,6 +6,7 @@
 #include "app/ctl/table.h"
 #include "base/clock.h"
 #include "base/enum_names.h"
+#include "base/json/members.h"
 
 #include <boost/json/serialize.hpp>
 #include <filesystem>
@@ -34,14 +35,13 @@ int logs(const Invocation& call) {
         std::string out;
         for (const auto& [id, entry] : response->events) {
             const std::string_view level = base::name_of_enum(base::log::log_level_names, entry.level);
-            out += call.wants_json()
-                       ? boost::json::serialize(boost::json::object{{"time_ms", entry.time_ms},
-                                                                    {"level", level},
-                                                                    {"node", entry.node},
-                                                                    {"category", entry.category},
-                                                                    {"text", entry.text}})
-                       : fmt::format("{} {:5} {:14} [{}] {}", time_text(entry.time_ms), level, entry.node,
-                                     entry.category, entry.text);
+            out += call.wants_json() ? base::json_text(boost::json::object{{"time_ms", entry.time_ms},
+                                                                           {"level", level},
+                                                                           {"node", entry.node},
+                                                                           {"category", entry.category},
+                                                                           {"text", entry.text}})
+                                     : fmt::format("{} {:5} {:14} [{}] {}", time_text(entry.time_ms), level,
+                                                   entry.node, entry.category, entry.text);
             out += '\n';
         }
         if (!write_stdout(out)) return exit_failed;

@@ -8,6 +8,7 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
+#include "base/json/members.h"
 #include "base/json/reader.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -49,7 +50,7 @@ std::string_view unit_of(const api::Series& series) {
 std::string point_line(std::int64_t time_s, const api::Point& point) {
     json::object dimensions;
     for (const auto& [name, value] : metrics::dimensions_of(point.series)) dimensions[name] = value;
-    return json::serialize(json::object{{"time", time_s},
+    return base::json_text(json::object{{"time", time_s},
                                         {"metric", point.series.metric},
                                         {"dimensions", std::move(dimensions)},
                                         {"value", base::json_number(point.value)},

@@ -3,6 +3,7 @@
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/commands/run.h"
+#include "base/json/members.h"
 #include "base/process/shutdown.h"
 #include "session/local/security/approval_scan.h"
 
@@ -16,7 +17,7 @@ namespace ctl {
 namespace {
 
 std::string failure_line(const std::string& message) {
-    return boost::json::serialize(boost::json::object{{"failure", message}});
+    return base::json_text(boost::json::object{{"failure", message}});
 }
 
 base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {

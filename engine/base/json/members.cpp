@@ -1,4 +1,5 @@
 #include "base/json/members.h"
+#include "base/utf8.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -102,7 +103,7 @@ std::optional<JsonObject> parse_object(std::string_view text) {
 }
 
 std::string json_text(const Json& value) {
-    return boost::json::serialize(value);
+    return as_utf8(boost::json::serialize(value)); // Clients can send any bytes as a name.
 }
 
 } // namespace base

@@ -7,6 +7,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/json/members.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -203,11 +204,11 @@ std::string worker_log_line(const api::WorkerLogEvent& event, bool as_json) {
     if (!as_json)
         return fmt::format("{} {:5} {} {}\n", time_text(event.time_ms), event.level, event.worker,
                            event.message);
-    return boost::json::serialize(boost::json::object{{"time_ms", event.time_ms},
-                                                      {"level", event.level},
-                                                      {"worker", event.worker},
-                                                      {"connector", event.connector},
-                                                      {"message", event.message}}) +
+    return base::json_text(boost::json::object{{"time_ms", event.time_ms},
+                                               {"level", event.level},
+                                               {"worker", event.worker},
+                                               {"connector", event.connector},
+                                               {"message", event.message}}) +
            '\n';
 }
 
