@@ -115,7 +115,7 @@ Commands cluster_commands() {
         {section::clusters, "cluster list", "", "List your clusters on this machine", Target::no_cluster, cluster_list, {output_option},
          "Lists the clusters that the window, `serve`, `run` or `aws serve` has started and whose data folder still exists. If exactly one is running, other commands use it without --data-dir.\n  ripariumctl cluster ls -o json"},
         {section::clusters, "cluster delete", "CLUSTER", "Delete a stopped cluster and its data", Target::no_cluster, cluster_delete, {yes_option},
-         "CLUSTER is a name, a data folder or a cluster file. Its remote segments are deleted too. The cluster file, and files that Riparium did not create, are kept.\n  ripariumctl cluster delete shop"},
+         "CLUSTER is a name, a data folder or a cluster file. The folders of its nodes are deleted with everything in them, and so are its remote segments. The cluster file and your other files are kept.\n  ripariumctl cluster delete shop"},
         {section::clusters, "status", "", "Show the cluster's nodes, health and active faults", Target::any_cluster, cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"}, output_option},
          "For an external cluster, it also shows the age of the data, and what cannot be read.\n  ripariumctl status --partitions\n  ripariumctl status --context prod -o json"},

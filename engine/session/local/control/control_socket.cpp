@@ -195,7 +195,10 @@ Result<int> connect_control_socket(const fs::path& folder) {
     if (socket >= 0) ::close(socket);
     const std::string name = folder.string();
     if (reason == ENOENT && !fs::exists(folder))
-        return Error(ErrorCategory::unavailable, fmt::format("There is no folder {}.", name));
+        return Error(ErrorCategory::unavailable,
+                     fmt::format("There is no folder {}. 'ripariumctl cluster list' shows the names and "
+                                 "folders of your clusters.",
+                                 name));
     if (reason == ENOENT || reason == ECONNREFUSED)
         return Error(ErrorCategory::unavailable,
                      fmt::format("No cluster is running on {}. Start it with 'ripariumctl serve' or in the "
