@@ -35,17 +35,26 @@ QHBoxLayout* lineOf(std::initializer_list<QWidget*> left, std::initializer_list<
     return line;
 }
 
-QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
-                       std::initializer_list<QWidget*> right) {
+QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
+                        std::initializer_list<QWidget*> right) {
     auto* label = new QLabel(title, page);
     style::styleLabel(label, style::Text::headline);
+    label->setObjectName(u"pageTitle"_s);
+    label->setContentsMargins(0, 0, 6, 0);
     QHBoxLayout* head = lineOf(left, right);
     head->insertWidget(0, label);
-    head->insertSpacing(1, 6);
+    for (QWidget* widget : left)
+        if (widget->sizePolicy().horizontalPolicy() == QSizePolicy::Ignored)
+            head->setStretchFactor(widget, 1);
+    return head;
+}
+
+QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
+                       std::initializer_list<QWidget*> right) {
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    column->addLayout(head);
+    column->addLayout(pageHeader(page, title, left, right));
     return column;
 }
 

@@ -10,7 +10,11 @@
 
 namespace ui {
 
-/// Creates the page's layout with a header row: the title, the `left` widgets and the right-aligned `right`.
+/// Creates a header row: the title, the `left` widgets and the right-aligned `right`. The window hides the
+/// title, whose object name is "pageTitle", while a tab above the page shows it.
+QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
+                        std::initializer_list<QWidget*> right);
+/// Creates the page's layout with a pageHeader().
 QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
                        std::initializer_list<QWidget*> right);
 /// Creates a row with the `left` widgets and the right-aligned `right` widgets.

@@ -1,5 +1,6 @@
 #include "ui/features/configuration/configuration_page.h"
 
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
@@ -16,11 +17,8 @@ using namespace Qt::StringLiterals;
 
 ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster) {
-    auto* title = new QLabel(tr("Configuration"), this);
-    style::styleLabel(title, style::Text::headline);
     auto* what = new ElidedLabel(this);
     style::styleLabel(what, style::Text::body, style::Tone::muted);
-    what->setContentsMargins(0, 0, 0, 4); // Align with the title's baseline.
     what->setText(tr("Broker settings. Topic settings are on the topic’s page"));
     brokerCombo_ = new QComboBox(this);
     brokerCombo_->setAccessibleName(tr("Configuration scope"));
@@ -29,16 +27,11 @@ ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
         const QString broker = brokerCombo_->currentData().toString();
         cluster_.go(u"configuration"_s, broker.isEmpty() ? QStringList() : QStringList{broker});
     });
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(what, 1, Qt::AlignBottom);
-    head->addWidget(brokerCombo_);
     stack_ = new QStackedWidget(this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Configuration"), {what}, {brokerCombo_}));
     column->addWidget(stack_, 1);
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &ConfigurationPage::listBrokers);
     listBrokers();

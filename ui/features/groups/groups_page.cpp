@@ -1,6 +1,7 @@
 #include "ui/features/groups/groups_page.h"
 
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -49,15 +50,8 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void GroupsPage::buildHead() {
-    auto* title = new QLabel(tr("Consumer groups"), this);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new QLabel(this);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Align with the title's baseline.
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(summary_, 1, Qt::AlignBottom);
     filterEdit_ = makeFilterLine(tr("Filter by name (Ctrl+F)"), tr("Filter groups by name"), this);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setFilterFixedString(text.trimmed());
@@ -67,7 +61,7 @@ void GroupsPage::buildHead() {
     bar->addWidget(filterEdit_, 1);
     bar->addStretch();
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Consumer groups"), {summary_}, {}));
     column->addLayout(bar);
 }
 

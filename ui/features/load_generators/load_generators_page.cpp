@@ -2,6 +2,7 @@
 
 #include "api/analysis/progress.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
@@ -58,23 +59,15 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void LoadGeneratorsPage::buildHead() {
-    auto* title = new QLabel(tr("Load generators"), this);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new ElidedLabel(this);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Aligns with the title's baseline.
     consumeButton_ = new QPushButton(tr("Start consumers…"), this);
     connect(consumeButton_, &QPushButton::clicked, this, [this] { cluster_.run(u"application.consume"_s); });
     produceButton_ = new QPushButton(tr("Start a producer…"), this);
     style::setKind(produceButton_, "primary"_L1);
     connect(produceButton_, &QPushButton::clicked, this, [this] { cluster_.run(u"application.produce"_s); });
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(summary_, 1, Qt::AlignBottom);
-    head->addWidget(consumeButton_);
-    head->addWidget(produceButton_);
-    static_cast<QVBoxLayout*>(layout())->addLayout(head);
+    static_cast<QVBoxLayout*>(layout())->addLayout(
+        pageHeader(this, tr("Load generators"), {summary_}, {consumeButton_, produceButton_}));
 }
 
 void LoadGeneratorsPage::buildTable() {

@@ -2,6 +2,7 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
@@ -91,16 +92,11 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
 
 QWidget* PartitionsPage::buildHead() {
     auto* head = new QWidget(this);
-    auto* title = new QLabel(tr("Partitions"), head);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new ElidedLabel(head);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Aligns with the title's baseline.
-    auto* row = new QHBoxLayout(head);
+    QHBoxLayout* row = pageHeader(head, tr("Partitions"), {summary_}, {});
+    head->setLayout(row);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(title);
-    row->addSpacing(6);
-    row->addWidget(summary_, 1, Qt::AlignBottom);
     auto* chips = new WrapLayout;
     row->addLayout(chips);
     for (const auto state :

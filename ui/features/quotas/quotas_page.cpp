@@ -3,6 +3,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -62,8 +63,6 @@ QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void QuotasPage::buildHead() {
-    auto* title = new QLabel(tr("Quotas"), this);
-    style::styleLabel(title, style::Text::headline);
     add_ = new QPushButton(tr("Add quota…"), this);
     add_->setObjectName(u"addQuota"_s);
     style::setKind(add_, "primary"_L1);
@@ -74,13 +73,9 @@ void QuotasPage::buildHead() {
     });
     remove_ = new QPushButton(tr("Remove"), this);
     connect(remove_, &QPushButton::clicked, this, &QuotasPage::remove);
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addStretch();
-    for (QPushButton* button : {edit_, remove_, add_}) head->addWidget(button);
     banner_ = new Banner(this);
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Quotas"), {}, {edit_, remove_, add_}));
     column->addWidget(banner_);
 }
 

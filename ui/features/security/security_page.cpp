@@ -3,6 +3,7 @@
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
@@ -23,15 +24,8 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    auto* title = new QLabel(tr("Security"), this);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new ElidedLabel(this);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Aligns with the title's baseline.
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(summary_, 1, Qt::AlignBottom);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
     const auto add = [this](QWidget* tab, const QString& name, const QString& words) {
@@ -54,7 +48,7 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Security"), {summary_}, {}));
     column->addWidget(tabs_, 1);
     connect(deniedRequests_, &DeniedRequestsTab::quickFixRequested, this, &SecurityPage::applyQuickFix);
     connect(deniedRequests_, &DeniedRequestsTab::countChanged, this, &SecurityPage::refresh);

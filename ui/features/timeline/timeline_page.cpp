@@ -1,6 +1,7 @@
 #include "ui/features/timeline/timeline_page.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/card.h"
@@ -188,11 +189,7 @@ TimelinePage::TimelinePage(ClusterContext& cluster, QWidget* parent)
 
 QWidget* TimelinePage::buildHead() {
     auto* head = new QWidget(this);
-    auto* title = new QLabel(tr("Timeline"), head);
-    style::styleLabel(title, style::Text::headline);
-    auto* first = new QHBoxLayout;
-    first->addWidget(title);
-    first->addStretch(1);
+    QHBoxLayout* first = pageHeader(head, tr("Timeline"), {}, {});
     auto* chips = new WrapLayout;
     first->addLayout(chips);
     for (int kind = 0; kind < timelineKinds; ++kind) {

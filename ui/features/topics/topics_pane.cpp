@@ -4,6 +4,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -67,19 +68,11 @@ TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
 }
 
 void TopicsPane::buildBar() {
-    auto* title = new QLabel(tr("Topics"), this);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new QLabel(this);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Aligns with the title's baseline.
     create_ = new QPushButton(tr("Create topic…"), this);
     style::setKind(create_, "primary"_L1);
     connect(create_, &QPushButton::clicked, this, &TopicsPane::createTopic);
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(summary_, 1, Qt::AlignBottom);
-    head->addWidget(create_);
 
     filterEdit_ = makeFilterLine(tr("Filter by name (Ctrl+F)"), tr("Filter topics by name"), this);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
@@ -102,7 +95,7 @@ void TopicsPane::buildBar() {
     bar->addWidget(export_);
     bar->addWidget(delete_);
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Topics"), {summary_}, {create_}));
     column->addLayout(bar);
 }
 

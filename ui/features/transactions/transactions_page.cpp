@@ -3,6 +3,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -81,18 +82,10 @@ TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void TransactionsPage::buildHead() {
-    auto* title = new QLabel(tr("Transactions"), this);
-    style::styleLabel(title, style::Text::headline);
     summary_ = new QLabel(this);
     style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    summary_->setContentsMargins(0, 0, 0, 4); // Aligns with the title's baseline.
     abort_ = new QPushButton(tr("Abort…"), this);
     connect(abort_, &QPushButton::clicked, this, &TransactionsPage::confirmAbort);
-    auto* head = new QHBoxLayout;
-    head->addWidget(title);
-    head->addSpacing(6);
-    head->addWidget(summary_, 1, Qt::AlignBottom);
-    head->addWidget(abort_);
     filterEdit_ = makeFilterLine(tr("Filter by ID (Ctrl+F)"), tr("Filter transactions by ID"), this);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setFilterFixedString(text.trimmed());
@@ -105,7 +98,7 @@ void TransactionsPage::buildHead() {
     bar->addWidget(onlyOpen_);
     bar->addStretch();
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(head);
+    column->addLayout(pageHeader(this, tr("Transactions"), {summary_}, {abort_}));
     column->addLayout(bar);
 }
 
