@@ -54,6 +54,7 @@ void moveModelessDialogs(QWidget& from, QWidget& to) {
 }
 
 QVBoxLayout* beginDialog(QDialog* dialog, const QString& title, const QString& what) {
+    if (dialog->windowTitle().isEmpty()) dialog->setWindowTitle(title);
     auto* column = new QVBoxLayout(dialog);
     column->setContentsMargins(20, 18, 20, 16);
     column->setSpacing(10);
