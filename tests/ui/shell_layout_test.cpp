@@ -43,29 +43,60 @@ struct ShellLayout : support::WindowFixture {
 class ShellLayoutTest : public QObject {
     Q_OBJECT
 private slots:
-    void the_sidebar_lists_the_current_clusters_pages_and_the_account_pages_once() {
+    void the_sidebar_lists_the_current_clusters_pages() {
         ShellLayout f;
         const QStringList pages = f.list().pages();
         QCOMPARE(f.row(u"Topics"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), u"1"_s);
         f.open("single", u"second"_s);
         QCOMPARE(f.list().pages(), pages);
         QCOMPARE(f.row(u"Topics"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), QString());
-        QVERIFY(!pages.contains(u"identities"_s));
-        QCOMPARE(f.find<ui::PageList>("accountPages")->pages(),
-                 (QStringList{u"account"_s, u"identities"_s, u"s3"_s, u"components"_s}));
         QCOMPARE(f.window().sidebar().switcher().summary().count(u"1 more"_s), 1);
     }
     void pages_that_need_a_missing_capability_are_not_listed() {
         ShellLayout f;
-        QVERIFY(f.list().pages().contains(u"wire"_s));
+        QVERIFY(!f.row(u"AWS"_s)->isHidden());
         api::ClusterRow row = f.cluster.bridge().cluster();
         row.capabilities.local_cluster = false;
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
-        QVERIFY(!f.list().pages().contains(u"wire"_s));
         QVERIFY(f.list().pages().contains(u"topics"_s));
         QVERIFY(f.row(u"AWS"_s)->isHidden());
-        QVERIFY(f.find<ui::PageList>("accountPages")->isHidden());
+        // The entry stays for its other tabs.
+        emit f.list().itemClicked(f.row(u"Clients"_s), 0);
+        QCOMPARE(f.find<QTabBar>("pageTabs")->count(), 3);
+        QCOMPARE(f.window().registry().pane(f.location().page)->title, u"Load generators"_s);
+    }
+    void the_sidebar_fits_at_1100_by_700() {
+        ShellLayout f;
+        f.window().resize(1100, 700);
+        support::settle(f);
+        QVERIFY(f.list().pages().size() <= 16);
+        QVERIFY(f.list().viewport()->rect().contains(f.list().visualItemRect(f.row(u"AWS account"_s))));
+    }
+    void related_pages_are_tabs_that_work_by_keyboard() {
+        ShellLayout f;
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+        auto* tabs = f.find<QTabBar>("pageTabs");
+        f.cluster.go(u"quotas"_s);
+        QVERIFY(tabs->isVisible() && f.row(u"Clients"_s)->isSelected());
+        f.press(Qt::Key_F6, Qt::ControlModifier);
+        QCOMPARE(f.location().page, u"wire"_s);
+        tabs->setFocus();
+        f.press(Qt::Key_Left);
+        f.press(Qt::Key_Left);
+        QCOMPARE(f.location().page, u"transactions"_s);
+        f.window().navigator().back();
+        QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Quotas"_s);
+        f.cluster.go(u"topic"_s, {u"orders"_s});
+        QVERIFY(tabs->isHidden());
+    }
+    void the_warning_of_a_tab_shows_on_its_sidebar_entry() {
+        ShellLayout f;
+        api::ClusterRow row = f.cluster.bridge().cluster();
+        row.watch.alarms.emplace_back();
+        f.session().feed().put(row);
+        f.cluster.bridge().drainNow();
+        QCOMPARE(f.row(u"Dashboards"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), u"⚠ 1"_s);
     }
     void the_switcher_changes_the_cluster_and_keeps_the_page() {
         ShellLayout f;

@@ -18,6 +18,7 @@
 #include "ui/shell/palette/command_palette.h"
 #include "ui/shell/session_restore.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
+#include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
@@ -28,7 +29,6 @@
 #include <QCheckBox>
 #include <QCloseEvent>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QMimeData>
 #include <QScreen>
 #include <QSettings>
@@ -113,6 +113,7 @@ void MainWindow::build() {
     column->addWidget(stopping);
     column->addWidget(notice);
     column->addWidget(approvals_ = new ApprovalBanner(openClusters_->approvals(), centre));
+    column->addWidget(&sidebar_->tabs());
     column->addWidget(pages_, 1);
 
     panel_ = new BottomPanel(registry_, *splitter);
@@ -260,6 +261,7 @@ void MainWindow::onLocationChanged(const Location& to) {
     topBar_->setBreadcrumb(ofCluster ? cluster : nullptr, ofCluster ? cluster->name() : pane->title,
                            ofCluster ? crumbs : QStringList());
     sidebar_->showLocation(to);
+    page->setTitleVisible(sidebar_->tabs().isHidden());
     panel_->setCluster(cluster);
     menus_->setCluster(cluster);
     status_->setCluster(cluster);

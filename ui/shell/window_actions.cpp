@@ -20,6 +20,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/migration_support.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
+#include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
 
 #include <QApplication>
@@ -282,6 +283,10 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
         [&window] { window.sidebar().switcher().click(); });
     add(u"focus.next"_s, WindowActions::tr("Focus the next area"), u"F6"_s,
         [&window] { window.focusNextArea(); });
+    add(u"tab.next"_s, WindowActions::tr("Next related page"), u"Ctrl+F6"_s, [&window] {
+        PageTabs& tabs = window.sidebar().tabs();
+        if (tabs.isVisible()) tabs.setCurrentIndex((tabs.currentIndex() + 1) % tabs.count());
+    });
     add(u"panel.toggle"_s, WindowActions::tr("Toggle the bottom panel"), u"Ctrl+J"_s,
         [&window] { window.panel().toggle(); });
 }

@@ -23,6 +23,8 @@ public:
     /// Moves the keyboard focus to the focus proxy, or else to the topmost tab bar or item view. A button
     /// never gets it, because a stray Space would press it.
     void takeFocus();
+    /// Shows or hides the title of its pageHeader(), which a tab above the page would repeat.
+    void setTitleVisible(bool visible);
 
 signals:
     void quietChanged();

@@ -43,6 +43,15 @@ std::vector<const PaneInfo*> PaneRegistry::panes(PaneArea area) const {
     return found;
 }
 
+std::vector<const PaneInfo*> PaneRegistry::tabsOf(const PaneInfo& page, const ClusterContext& cluster) const {
+    std::vector<const PaneInfo*> tabs = panes(PaneArea::page);
+    std::erase_if(tabs, [&](const PaneInfo* tab) {
+        return tab->sidebarEntry() != page.sidebarEntry() || !tab->appliesTo(cluster);
+    });
+    std::ranges::stable_partition(tabs, [](const PaneInfo* tab) { return tab->parent.isEmpty(); });
+    return tabs;
+}
+
 void showPanelTab(QWidget* window, const QString& pane) {
     // The panel belongs to ui/shell, which this folder must not include.
     if (auto* panel = window->window()->findChild<QWidget*>(QStringLiteral("bottomPanel")))

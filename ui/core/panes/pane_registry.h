@@ -15,13 +15,13 @@
 namespace ui {
 
 enum class PaneArea {
-    page,       ///< Central, and listed in the sidebar unless it is `perApplication`.
+    page,       ///< Central, and listed in the sidebar unless it is `perApplication` or has a `parent`.
     child_page, ///< Central, and reached from its `parent` page ("topic" from "topics").
     panel,      ///< A tab of the bottom panel.
 };
 
 /// The sidebar's sections, from top to bottom. `account` is for pages whose contents all clusters share.
-enum class PaneSection { cluster, data, pipelines, monitor, inspect, settings, aws, account };
+enum class PaneSection { cluster, data, pipelines, monitor, account };
 
 /// Something that a page shows, and that the command palette finds by its name.
 struct PageItem {
@@ -39,7 +39,7 @@ struct PaneInfo {
     std::vector<std::pair<const char*, const char*>> tabHelp;
     PaneArea area = PaneArea::page;
     int order = 0;               ///< The sort position within its area.
-    QString parent;              ///< For a child page: the id of its parent.
+    QString parent;              ///< The page whose sidebar entry this one shares, as a tab or a child page.
     QString icon;                ///< The base name of an SVG file in resources/icons.
     bool perApplication = false; ///< All clusters share one instance, as for the log.
     QKeySequence shortcut;       ///< Goes to the page.
@@ -63,6 +63,7 @@ struct PaneInfo {
     /// For a page: called when a window gets a cluster, even if the page is never shown.
     void (*onClusterAdded)(ClusterContext& cluster) = nullptr;
 
+    const QString& sidebarEntry() const { return parent.isEmpty() ? id : parent; }
     bool appliesTo(const ClusterContext& cluster) const {
         return !needs || cluster.bridge().cluster().capabilities.*needs;
     }
@@ -122,6 +123,8 @@ public:
     const ActionInfo* action(const QString& id) const;
     /// Sorted by `order`.
     std::vector<const PaneInfo*> panes(PaneArea area) const;
+    /// The pages that share the sidebar entry of `page` and apply to the cluster, the entry's own page first.
+    std::vector<const PaneInfo*> tabsOf(const PaneInfo& page, const ClusterContext& cluster) const;
     const std::vector<ActionInfo>& actions() const { return actions_; }
     /// The actions of all ActionSources for the cluster's current state.
     std::vector<ActionInfo> actionsFor(const ClusterContext& cluster) const;

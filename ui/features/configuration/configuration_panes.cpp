@@ -21,9 +21,9 @@ void addConfigurationPanes(PaneRegistry& registry) {
                           .help = "configuration.md",
                           .area = PaneArea::page,
                           .order = 60,
+                          .parent = u"brokers"_s,
                           .icon = u"settings"_s,
                           .create = makePage<ConfigurationPage>,
-                          .section = PaneSection::settings,
                           .keywords = u"broker configs, server.properties, settings"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {}}); // The editor shows when it read its entries.

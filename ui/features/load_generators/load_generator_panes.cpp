@@ -30,10 +30,10 @@ void addLoadGeneratorPanes(PaneRegistry& registry) {
                           .help = "faults.md#generate-load",
                           .area = PaneArea::page,
                           .order = 35,
+                          .parent = u"clients"_s,
                           .icon = u"play"_s,
                           .create = makePage<LoadGeneratorsPage>,
                           .count = runningCount,
-                          .section = PaneSection::pipelines,
                           .keywords = u"producer, consumer, workload, perf test, benchmark, traffic"_s});
     addLoadGeneratorActions(registry);
 }

@@ -28,9 +28,9 @@ void addMskPanes(PaneRegistry& registry) {
                           .help = "aws.md#manage-a-cluster-in-the-window",
                           .tabHelp = {{"export", "export.md#export-to-amazon-msk"}},
                           .order = 92,
+                          .parent = u"account"_s,
                           .icon = u"cloud"_s,
                           .create = makePage<MskPage>,
-                          .section = PaneSection::aws,
                           .keywords = u"ARN, cluster operations, tags"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"account"_s,
@@ -47,6 +47,7 @@ void addMskPanes(PaneRegistry& registry) {
                  .title = MskPanes::tr("IAM"),
                  .help = "aws.md#authenticate-with-iam",
                  .order = 94,
+                 .parent = u"account"_s,
                  .icon = u"key"_s,
                  .create = makePage<IdentitiesPage>,
                  .section = PaneSection::account,
@@ -56,9 +57,9 @@ void addMskPanes(PaneRegistry& registry) {
                           .title = u"MSK Replicator"_s,
                           .help = "aws.md#replicate-between-clusters",
                           .order = 95,
+                          .parent = u"account"_s,
                           .icon = u"copy"_s,
                           .create = makePage<ReplicatorsPage>,
-                          .section = PaneSection::aws,
                           .keywords = u"replication, MirrorMaker, failover, MessageLag"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"msk.replicator"_s, MskPanes::tr("Create an MSK Replicator…"), {},
@@ -67,9 +68,9 @@ void addMskPanes(PaneRegistry& registry) {
                           .title = MskPanes::tr("Cost"),
                           .help = "aws.md#estimate-the-cost-on-aws",
                           .order = 96,
+                          .parent = u"account"_s,
                           .icon = u"cost"_s,
                           .create = makePage<CostPage>,
-                          .section = PaneSection::aws,
                           .keywords = u"price, bill, rates, cross-AZ traffic"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(

@@ -50,18 +50,19 @@ Line pipelineLine(const PipelineStatus& it) {
 
 void addPipelinePanes(PaneRegistry& registry) {
     flowContributors()[40] = makePipelineFlow;
-    registry.add(PaneInfo{.id = u"pipelines"_s,
-                          .title = PipelinesPage::tr("Pipelines"),
-                          .help = "lambda.md#use-the-pipelines-page",
-                          .order = 36,
-                          .icon = u"send"_s,
-                          .create = makePage<PipelinesPage>,
-                          .count = pipelineCount,
-                          .section = PaneSection::pipelines,
-                          .keywords = u"Lambda, event source mapping, Firehose, delivery stream, OffsetLag"_s,
-                          .data = {},
-                          // Opens the account if the cluster has pipelines, so that they run.
-                          .onClusterAdded = [](ClusterContext& cluster) { PipelineMonitor::of(cluster); }});
+    registry.add(
+        PaneInfo{.id = u"pipelines"_s,
+                 .title = PipelinesPage::tr("Lambda and Firehose"),
+                 .help = "lambda.md#use-the-lambda-and-firehose-page",
+                 .order = 36,
+                 .icon = u"send"_s,
+                 .create = makePage<PipelinesPage>,
+                 .count = pipelineCount,
+                 .section = PaneSection::pipelines,
+                 .keywords = u"pipelines, event source mapping, Firehose, delivery stream, OffsetLag"_s,
+                 .data = {},
+                 // Opens the account if the cluster has pipelines, so that they run.
+                 .onClusterAdded = [](ClusterContext& cluster) { PipelineMonitor::of(cluster); }});
     registry.add(pageAction(u"pipeline.mapping"_s, PipelinesPage::tr("Create an event source mapping…"),
                             u"Lambda, trigger"_s, {u"pipelines"_s, {}, u"createMapping"_s}));
     registry.add(pageAction(u"pipeline.stream"_s, PipelinesPage::tr("Create a Firehose stream…"),
@@ -70,6 +71,7 @@ void addPipelinePanes(PaneRegistry& registry) {
                           .title = u"S3"_s,
                           .help = "firehose.md#browse-the-objects-in-the-window",
                           .order = 97,
+                          .parent = u"account"_s,
                           .icon = u"folder"_s,
                           .create = makePage<S3Page>,
                           .section = PaneSection::account,
@@ -91,8 +93,8 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
         watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
     });
     style::setKind(createMapping_, "primary"_L1);
-    QVBoxLayout* column =
-        beginPage(this, tr("Pipelines"), {}, {delete_, toggle_, edit_, createStream_, createMapping_});
+    QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {},
+                                    {delete_, toggle_, edit_, createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->setChildrenCollapsible(false);

@@ -1,5 +1,5 @@
-// The Pipelines page: the cluster's Lambda event source mappings and Firehose streams. Its path is a
-// pipeline's ARN. UI thread.
+// The Lambda and Firehose page: the cluster's Lambda event source mappings and Firehose streams. Its path is
+// a pipeline's ARN. UI thread.
 #pragma once
 
 #include "ui/core/panes/page.h"

@@ -159,7 +159,8 @@ void S3Page::showLines() {
     else if (bucket_.isEmpty())
         list_->empty().set(
             u"folder"_s, tr("No buckets"),
-            tr("Create a Firehose stream on the Pipelines page, or a bucket with the AWS CLI."), {});
+            tr("Create a Firehose stream on the Lambda and Firehose page, or a bucket with the AWS CLI."),
+            {});
     else
         list_->empty().set(
             u"folder"_s, tr("No objects"),

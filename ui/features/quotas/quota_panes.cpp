@@ -22,9 +22,9 @@ void addQuotaPanes(PaneRegistry& registry) {
                           .help = "quotas.md",
                           .area = PaneArea::page,
                           .order = 50,
+                          .parent = u"clients"_s,
                           .icon = u"gauge"_s,
                           .create = makePage<QuotasPage>,
-                          .section = PaneSection::settings,
                           .keywords = u"throttle, rate limit, producer_byte_rate, consumer_byte_rate"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {api::DataKind::quotas}});

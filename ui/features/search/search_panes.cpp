@@ -13,10 +13,10 @@ void addSearchPanes(PaneRegistry& registry) {
                           .help = "records.md#search-several-topics",
                           .area = PaneArea::page,
                           .order = 22,
+                          .parent = u"topics"_s,
                           .icon = u"search"_s,
                           .shortcut = QKeySequence(u"Ctrl+Shift+F"_s),
                           .create = makePage<SearchPage>,
-                          .section = PaneSection::data,
                           .keywords = u"find, filter, messages, several topics"_s,
                           .needs = &api::Capabilities::consume});
 }

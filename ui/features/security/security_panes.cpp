@@ -37,7 +37,6 @@ void addSecurityPanes(PaneRegistry& registry) {
                           .order = 45,
                           .icon = u"lock"_s,
                           .create = makePage<SecurityPage>,
-                          .section = PaneSection::settings,
                           .keywords = u"authentication, authorization"_s,
                           .data = {api::DataKind::acls, api::DataKind::scram_users}});
     addForLocal(

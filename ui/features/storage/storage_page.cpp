@@ -164,6 +164,7 @@ void addStoragePanes(PaneRegistry& registry) {
                           .title = StoragePage::tr("Storage"),
                           .help = "tiered-storage.md#watch-the-tiers-in-the-window",
                           .order = 27,
+                          .parent = u"brokers"_s,
                           .icon = u"storage"_s,
                           .create = makePage<StoragePage>,
                           .keywords = u"tiered storage, remote store, copy lag, volumes"_s,

@@ -24,10 +24,10 @@ void addTimelinePanes(PaneRegistry& registry) {
                           .help = "faults.md#see-what-happened",
                           .area = PaneArea::page,
                           .order = 90,
+                          .parent = u"logs"_s,
                           .icon = u"clock"_s,
                           .shortcut = QKeySequence(u"Ctrl+9"_s),
                           .create = makePage<TimelinePage>,
-                          .section = PaneSection::monitor,
                           .keywords = u"events, history, elections, ISR changes"_s});
     registry.add(PaneInfo{.id = u"timeline_dock"_s,
                           .title = TimelinePanes::tr("Timeline"),

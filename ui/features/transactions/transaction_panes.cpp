@@ -22,9 +22,9 @@ void addTransactionPanes(PaneRegistry& registry) {
         .help = "transactions.md",
         .area = PaneArea::page,
         .order = 40,
+        .parent = u"clients"_s,
         .icon = u"transaction"_s,
         .create = makePage<TransactionsPage>,
-        .section = PaneSection::data,
         .keywords = u"abort, hanging transaction, transactional.id, exactly-once, EOS, last stable offset"_s,
         .needs = &api::Capabilities::consume,
         .data = {api::DataKind::transactions}});

@@ -22,14 +22,9 @@ std::pair<QString, QString> sectionNames(PaneSection section) {
         return {u"pipelines"_s, PageList::tr("Pipelines")};
     case PaneSection::monitor:
         return {u"monitor"_s, PageList::tr("Monitor")};
-    case PaneSection::inspect:
-        return {u"inspect"_s, PageList::tr("Inspect")};
-    case PaneSection::settings:
-        return {u"settings"_s, PageList::tr("Settings")};
-    case PaneSection::aws:
+    case PaneSection::account:
         return {u"aws"_s, u"AWS"_s};
     case PaneSection::cluster:
-    case PaneSection::account:
         break;
     }
     return {};
@@ -37,8 +32,7 @@ std::pair<QString, QString> sectionNames(PaneSection section) {
 
 } // namespace
 
-PageList::PageList(const PaneRegistry& registry, std::initializer_list<PaneSection> sections, QWidget* parent)
-    : QTreeWidget(parent) {
+PageList::PageList(const PaneRegistry& registry, QWidget* parent) : QTreeWidget(parent), registry_(registry) {
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setIndentation(0);
@@ -47,18 +41,16 @@ PageList::PageList(const PaneRegistry& registry, std::initializer_list<PaneSecti
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new NavigationRowDelegate(this));
-    for (const PaneSection section : sections) {
+    using enum PaneSection;
+    for (const PaneSection section : {cluster, data, pipelines, monitor, account}) {
         QTreeWidgetItem* header = addSection(section);
         for (const PaneInfo* pane : registry.panes(PaneArea::page)) {
-            if (pane->perApplication || pane->section != section) continue;
+            if (pane->perApplication || !pane->parent.isEmpty() || pane->section != section) continue;
             auto* row = new QTreeWidgetItem(header ? header : invisibleRootItem(), {pane->title});
-            row->setData(0, page_role, pane->id);
             row->setData(0, NavigationRowDelegate::iconName, pane->icon);
             rows_.emplace_back(pane, row);
         }
-        if (header)
-            header->setExpanded(
-                QSettings().value(sectionKeys_.at(header), section != PaneSection::inspect).toBool());
+        if (header) header->setExpanded(QSettings().value(sectionKeys_.at(header), true).toBool());
     }
     const auto remember = [this](QTreeWidgetItem* header) {
         if (sectionKeys_.contains(header))
@@ -81,10 +73,16 @@ QTreeWidgetItem* PageList::addSection(PaneSection section) {
 void PageList::refresh(const ClusterContext* cluster) {
     std::map<QTreeWidgetItem*, bool> used;
     for (const auto& [pane, row] : rows_) {
-        const bool listed = cluster && pane->appliesTo(*cluster);
+        const auto tabs = cluster ? registry_.tabsOf(*pane, *cluster) : std::vector<const PaneInfo*>();
+        const bool listed = !tabs.empty();
+        if (listed) row->setData(0, page_role, tabs.front()->id);
         if (row->isHidden() == listed) row->setHidden(!listed);
         used[row->parent()] |= listed;
-        const QString count = listed && pane->count ? pane->count(*cluster) : QString();
+        QString count;
+        for (const PaneInfo* tab : tabs) {
+            const QString ofTab = tab->count ? tab->count(*cluster) : QString();
+            if (tab == pane || ofTab.startsWith(u'⚠')) count = ofTab;
+        }
         row->setData(0, NavigationRowDelegate::trailing, count);
         row->setData(0, Qt::AccessibleDescriptionRole, count);
     }
@@ -106,14 +104,6 @@ QStringList PageList::pages() const {
     for (const auto& [pane, row] : rows_)
         if (!row->isHidden()) ids << pane->id;
     return ids;
-}
-
-int PageList::contentHeight() const {
-    int total = 0;
-    for (QTreeWidgetItemIterator it(const_cast<PageList*>(this), QTreeWidgetItemIterator::NotHidden); *it;
-         ++it)
-        total += sizeHintForIndex(indexFromItem(*it)).height();
-    return total;
 }
 
 void PageList::activate(QTreeWidgetItem* item) {

@@ -13,17 +13,14 @@ namespace ui {
 class PageList : public QTreeWidget {
     Q_OBJECT
 public:
-    /// Lists the registry's pages that belong to one of `sections`, in that order.
-    PageList(const PaneRegistry& registry, std::initializer_list<PaneSection> sections, QWidget* parent);
+    PageList(const PaneRegistry& registry, QWidget* parent);
 
-    /// Hides the pages that do not apply to `cluster`, which may be null, and updates the counts.
+    /// Hides the entries that have no page for `cluster`, which may be null, and updates the counts.
     void refresh(const ClusterContext* cluster);
     /// Selects the page's row and expands its section. Clears the selection if the page is not listed.
     void select(const QString& page);
     /// The ids of the pages that are listed now, including those in collapsed sections.
     QStringList pages() const;
-    /// The height of all rows that are not hidden, in pixels.
-    int contentHeight() const;
 
 signals:
     /// `browsing` is true if the user moved here with the arrow keys, so that the focus must stay in the
@@ -39,6 +36,7 @@ private:
     QTreeWidgetItem* addSection(PaneSection section);
     void activate(QTreeWidgetItem* item);
 
+    const PaneRegistry& registry_;
     std::vector<std::pair<const PaneInfo*, QTreeWidgetItem*>> rows_;
     std::map<QTreeWidgetItem*, QString> sectionKeys_; ///< The settings key of each section's header.
 };

@@ -3,6 +3,7 @@
 #include "ui/core/bridge/health.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_list.h"
+#include "ui/shell/sidebar/page_tabs.h"
 
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
@@ -17,19 +18,10 @@ Sidebar::Sidebar(const PaneRegistry& registry, OpenClusters& openClusters, Navig
     : QFrame(parent), registry_(registry), openClusters_(openClusters), navigator_(navigator) {
     setProperty("bar", u"left"_s);
     switcher_ = new ClusterSwitcher(openClusters_, this);
-    clusterPages_ =
-        new PageList(registry_,
-                     {PaneSection::cluster, PaneSection::data, PaneSection::pipelines, PaneSection::monitor,
-                      PaneSection::inspect, PaneSection::settings, PaneSection::aws},
-                     this);
+    clusterPages_ = new PageList(registry_, this);
     clusterPages_->setObjectName(u"clusterPages"_s);
     clusterPages_->setAccessibleName(tr("Pages of the cluster"));
-    separator_ = new QFrame(this);
-    separator_->setProperty("rule", true);
-    accountPages_ = new PageList(registry_, {PaneSection::account}, this);
-    accountPages_->setObjectName(u"accountPages"_s);
-    accountPages_->setAccessibleName(tr("Pages of the AWS account"));
-    accountPages_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    tabs_ = new PageTabs(registry_, parent);
 
     auto* top = new QHBoxLayout;
     top->setContentsMargins(8, 0, 8, 2);
@@ -39,17 +31,16 @@ Sidebar::Sidebar(const PaneRegistry& registry, OpenClusters& openClusters, Navig
     column->setSpacing(4);
     column->addLayout(top);
     column->addWidget(clusterPages_, 1);
-    column->addWidget(separator_);
-    column->addWidget(accountPages_);
 
     constexpr int icon_and_count = 92; // Pixels beside the longest title.
     int widest = 0;
     for (const PaneInfo* pane : registry_.panes(PaneArea::page))
-        if (!pane->perApplication) widest = std::max(widest, fontMetrics().horizontalAdvance(pane->title));
+        if (!pane->perApplication && pane->parent.isEmpty())
+            widest = std::max(widest, fontMetrics().horizontalAdvance(pane->title));
     setFixedWidth(std::max(fontMetrics().height() * 13, widest + icon_and_count));
 
-    for (PageList* list : {clusterPages_, accountPages_})
-        connect(list, &PageList::pageSelected, this, &Sidebar::choosePage);
+    connect(tabs_, &PageTabs::pageSelected, this, &Sidebar::choosePage);
+    connect(clusterPages_, &PageList::pageSelected, this, &Sidebar::choosePage);
     connect(switcher_, &ClusterSwitcher::clusterSelected, this, &Sidebar::chooseCluster);
     connect(&openClusters_, &OpenClusters::removing, this, [this](ClusterContext* closing) {
         if (closing == cluster_) setCluster(nullptr);
@@ -64,8 +55,8 @@ void Sidebar::showLocation(const Location& to) {
     if (!shown && !openClusters_.clusters().empty()) shown = openClusters_.clusters().back().get();
     if (shown != cluster_) setCluster(shown);
     const PaneInfo* pane = registry_.pane(to.page);
-    for (PageList* list : {clusterPages_, accountPages_})
-        list->select(pane && pane->area == PaneArea::child_page ? pane->parent : to.page);
+    clusterPages_->select(pane ? pane->sidebarEntry() : to.page);
+    tabs_->refresh(to.page, cluster_);
 }
 
 void Sidebar::setCluster(ClusterContext* cluster) {
@@ -92,11 +83,7 @@ void Sidebar::setCluster(ClusterContext* cluster) {
 void Sidebar::refresh() {
     switcher_->refresh();
     clusterPages_->refresh(cluster_);
-    accountPages_->refresh(cluster_);
-    const int needed = accountPages_->contentHeight();
-    accountPages_->setFixedHeight(needed);
-    accountPages_->setVisible(needed > 0);
-    separator_->setVisible(needed > 0);
+    tabs_->refresh(navigator_.current().page, cluster_);
 }
 
 void Sidebar::choosePage(const QString& page, bool browsing) {

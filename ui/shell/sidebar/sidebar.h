@@ -1,6 +1,6 @@
 #pragma once
-// The sidebar: the cluster switcher, the current cluster's pages, and the pages of the AWS account, which all
-// clusters share. It reflects the navigator's location. UI thread.
+// The sidebar: the cluster switcher and the current cluster's pages. It reflects the navigator's location. UI
+// thread.
 
 #include "ui/core/panes/pane_registry.h"
 #include "ui/shell/open_clusters.h"
@@ -12,6 +12,7 @@ namespace ui {
 
 class ClusterSwitcher;
 class PageList;
+class PageTabs;
 
 class Sidebar : public QFrame {
     Q_OBJECT
@@ -24,6 +25,8 @@ public:
     /// Whether the navigation in progress was caused by the arrow keys in the sidebar.
     bool isBrowsing() const { return browsing_; }
     ClusterSwitcher& switcher() { return *switcher_; }
+    /// The window places these above the page.
+    PageTabs& tabs() { return *tabs_; }
 
 private:
     void setCluster(ClusterContext* cluster);
@@ -37,8 +40,7 @@ private:
     QPointer<ClusterContext> cluster_;
     ClusterSwitcher* switcher_ = nullptr;
     PageList* clusterPages_ = nullptr;
-    QFrame* separator_ = nullptr;
-    PageList* accountPages_ = nullptr;
+    PageTabs* tabs_ = nullptr;
     bool browsing_ = false;
 };
 
