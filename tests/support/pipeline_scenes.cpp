@@ -85,7 +85,12 @@ std::vector<Scene> pipelineScenes() {
          [](F& f) {
              pipelineScene(f, u"s3"_s, {u"archive"_s, u"clicks/archive-1-2026-09-21-10-00-00.gz"_s});
          }},
-        {"components", [](F& f) { emulatorScene(f, running_emulator_json, u"components"_s); }},
+        {"dialog-components",
+         [](F& f) {
+             emulatorScene(f, running_emulator_json, u"home"_s);
+             f.window().currentCluster()->run(u"preferences.components"_s);
+         }},
+        {"dialog-preferences", [](F& f) { f.openRunning().run(u"app.preferences"_s); }},
         {"dialog-mapping", [](F& f) { pipelineFormScene(f, "createMapping", 0); }},
         {"dialog-mapping-errors", [](F& f) { pipelineFormScene(f, "createMapping", 2); }},
         {"dialog-stream", [](F& f) { pipelineFormScene(f, "createStream", 0); }},

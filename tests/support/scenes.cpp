@@ -598,7 +598,7 @@ void settle(WindowFixture& fixture) {
 
 QWidget* dialogOver(const QWidget& window) {
     for (QDialog* dialog : window.findChildren<QDialog*>())
-        if (dialog->isVisible()) return dialog;
+        if (dialog->isVisible()) return dialogOver(*dialog) ? dialogOver(*dialog) : dialog;
     return nullptr;
 }
 

@@ -7,6 +7,7 @@
 #include "ui/shell/menus.h"
 
 #include <QAction>
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -125,15 +126,14 @@ private slots:
         line->clear();
         QVERIFY(list->isVisible() && !nothing->isVisible());
     }
-    void the_view_menu_changes_the_language_while_clusters_keep_running() {
+    void preferences_change_the_language_while_clusters_keep_running() {
         support::WindowFixture f;
         f.openRunning().go(u"topics"_s);
         const QSignalSpy chosen(&f.window(), &ui::MainWindow::languageChangeRequested);
-        auto* menu = f.find<QMenu>("menu.view");
-        QAction* vietnamese = menu->findChild<QAction*>(u"language.vi"_s);
-        QVERIFY(vietnamese);
-        QCOMPARE(vietnamese->text(), u"Tiếng Việt"_s);
-        vietnamese->trigger();
+        f.find<QAction>("app.preferences")->trigger();
+        f.find<QComboBox>("language")->setCurrentText(u"Tiếng Việt"_s);
+        QCOMPARE(chosen.size(), 0);
+        f.find<QWidget>("preferences")->close();
         QCOMPARE(chosen.size(), 1);
         ui::style::startLanguage();
         f.renewWindow();

@@ -184,7 +184,7 @@ void MainWindow::restoreSession() {
     const auto [location, failures] = session_->restore();
     ClusterContext* cluster = openClusters_->find(location.cluster);
     const PaneInfo* pane = registry_.pane(location.page);
-    const bool exists = pane && pane->area != PaneArea::panel &&
+    const bool exists = pane && (pane->area == PaneArea::page || pane->area == PaneArea::child_page) &&
                         (pane->perApplication || (cluster && pane->appliesTo(*cluster)));
     if (!cluster && !openClusters_->clusters().empty()) cluster = openClusters_->clusters().back().get();
     if (exists)

@@ -1,9 +1,5 @@
 #include "ui/shell/menus.h"
 
-#include "ui/shell/closing.h"
-
-#include <QActionGroup>
-#include <QFileInfo>
 #include <QMenu>
 #include <QMenuBar>
 
@@ -118,42 +114,6 @@ void Menus::addViews() {
     view->addSeparator();
     QAction* reset = view->addAction(tr("Reset &layout"));
     connect(reset, &QAction::triggered, this, &Menus::resetLayout);
-    view->addSeparator();
-    addOptionSubmenus(view);
-    addCloseBehaviorMenu(view);
-}
-
-void Menus::addCloseBehaviorMenu(QMenu* view) {
-    QMenu* choices = view->addMenu(tr("When the window &closes"));
-    auto* group = new QActionGroup(choices);
-    const std::initializer_list<std::pair<WhenClosed, QString>> all = {
-        {WhenClosed::ask, tr("&Ask what to do with running clusters")},
-        {WhenClosed::keep_running, tr("&Keep them running")},
-        {WhenClosed::stop, tr("&Stop them")}};
-    for (const auto& [what, title] : all) {
-        QAction* action = choices->addAction(title);
-        action->setCheckable(true);
-        group->addAction(action);
-        connect(choices, &QMenu::aboutToShow, action,
-                [action, w = what] { action->setChecked(whenClosed() == w); });
-        connect(action, &QAction::triggered, this, [w = what] { setWhenClosed(w); });
-    }
-}
-
-void Menus::addOptionSubmenus(QMenu* view) {
-    std::map<QString, QActionGroup*> groups;
-    for (const ActionInfo& info : registry_.actions()) {
-        if (!info.isChosen) continue;
-        QActionGroup*& group = groups[info.submenu];
-        if (!group) group = new QActionGroup(view->addMenu(info.submenu));
-        auto* menu = static_cast<QMenu*>(group->parent());
-        QAction* action = group->addAction(menu->addAction(info.shortTitle));
-        action->setObjectName(info.id);
-        action->setCheckable(true);
-        // The command palette can also change the selection.
-        connect(menu, &QMenu::aboutToShow, action, [action, &info] { action->setChecked(info.isChosen()); });
-        connect(action, &QAction::triggered, this, [this, &info] { info.run(cluster_, &window_); });
-    }
 }
 
 void Menus::setCluster(ClusterContext* cluster) {

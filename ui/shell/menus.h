@@ -36,9 +36,6 @@ private:
     /// Rebuilds the ActionSource actions at the end of a menu. Called each time it opens.
     void fillDynamicActions(QMenu* menu, const QString& id);
     void addViews();
-    void addCloseBehaviorMenu(QMenu* view);
-    /// Adds a submenu for each set of exclusive options, such as theme and language.
-    void addOptionSubmenus(QMenu* view);
 
     QMainWindow& window_;
     const PaneRegistry& registry_;

@@ -11,6 +11,7 @@
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/delete_cluster_dialog.h"
+#include "ui/shell/dialogs/preferences_dialog.h"
 #include "ui/shell/external/context_actions.h"
 #include "ui/shell/external/context_list.h"
 #include "ui/shell/help/about.h"
@@ -291,7 +292,7 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
         [&window] { window.panel().toggle(); });
 }
 
-/// Creates one of several exclusive options, shown in a View submenu and in the command palette.
+/// Creates one of several exclusive options, shown in Preferences and in the command palette.
 ActionInfo makeOptionAction(const QString& id, const QString& title, const QString& submenu,
                             const QString& shortTitle, std::function<bool()> isChosen,
                             std::function<void()> choose) {
@@ -313,20 +314,20 @@ void addThemes(PaneRegistry& registry) {
     using Mode = style::Theme::Mode;
     const auto add = [&](const QString& id, const QString& title, const QString& shortTitle, Mode mode) {
         registry.add(makeOptionAction(
-            id, title, WindowActions::tr("&Theme"), shortTitle,
+            id, title, WindowActions::tr("Theme"), shortTitle,
             [mode] { return style::Theme::instance().mode() == mode; },
             [mode] { style::Theme::instance().setMode(mode); }));
     };
-    add(u"theme.light"_s, WindowActions::tr("Light theme"), WindowActions::tr("&Light"), Mode::light);
-    add(u"theme.dark"_s, WindowActions::tr("Dark theme"), WindowActions::tr("&Dark"), Mode::dark);
-    add(u"theme.system"_s, WindowActions::tr("System theme"), WindowActions::tr("&System default"),
+    add(u"theme.light"_s, WindowActions::tr("Light theme"), WindowActions::tr("Light"), Mode::light);
+    add(u"theme.dark"_s, WindowActions::tr("Dark theme"), WindowActions::tr("Dark"), Mode::dark);
+    add(u"theme.system"_s, WindowActions::tr("System theme"), WindowActions::tr("System default"),
         Mode::system);
 }
 
 void addLanguages(PaneRegistry& registry, MainWindow& window) {
     const auto add = [&](const QString& id, const QString& code, const QString& title, const QString& name) {
         registry.add(makeOptionAction(
-            id, title, WindowActions::tr("La&nguage"), name,
+            id, title, WindowActions::tr("Language"), name,
             [code] { return style::chosenLanguage() == code; },
             [code, &window] {
                 style::chooseLanguage(code);
@@ -336,7 +337,7 @@ void addLanguages(PaneRegistry& registry, MainWindow& window) {
     for (const style::Language& language : style::languages())
         add(u"language."_s + language.code, language.code,
             WindowActions::tr("Language: %1").arg(language.name), language.name);
-    add(u"language.system"_s, {}, WindowActions::tr("System language"), WindowActions::tr("&System default"));
+    add(u"language.system"_s, {}, WindowActions::tr("System language"), WindowActions::tr("System default"));
 }
 
 void addWelcome(PaneRegistry& registry, MainWindow& window) {
@@ -405,6 +406,7 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addLifecycleActions(registry, window);
     addEditAndNavigationActions(registry, window);
     addLayoutActions(registry, window);
+    addPreferencesActions(registry);
     addThemes(registry);
     addLanguages(registry, window);
     addWelcome(registry, window);

@@ -103,7 +103,8 @@ private slots:
         const QString path = settings_->dir().filePath(u"exported.yaml"_s);
         shop_->run(u"document.export"_s);
         QVERIFY(press("saveDocument"));
-        auto* files = dialog()->findChild<QFileDialog*>();
+        auto* files = qobject_cast<QFileDialog*>(dialog());
+        QVERIFY(files);
         emit files->fileSelected(path);
         delete files;
         shop_->run(u"migration.compare"_s);

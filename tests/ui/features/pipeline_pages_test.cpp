@@ -320,7 +320,8 @@ private slots:
     void closing_the_prompt_cancels_the_installation() {
         PipelineWindow f;
         f.setEmulator("{'state': 'INSTALLING'}");
-        f.go(u"components"_s);
+        f.window().currentCluster()->run(u"preferences.components"_s);
+        support::settle(f);
         f.press("installSelected");
         f.dialog()->close();
         QCOMPARE(f.calls("CancelComponentInstall"), 1);
@@ -328,7 +329,8 @@ private slots:
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
         f.setEmulator("{'process': {'state': 'RUNNING', 'memoryBytes': 88080384, 'cpuCores': 0.5}}");
-        f.go(u"components"_s);
+        f.window().currentCluster()->run(u"preferences.components"_s);
+        support::settle(f);
         QTRY_VERIFY(f.shows(u"MiB, 0.5 core"_s) && f.shows(u"aws-emulator 84"_s));
         f.press("changeUpstream");
         f.find<QLineEdit>("upstreamUrl")->setText(u"http://localhost:4566"_s);

@@ -15,9 +15,10 @@
 namespace ui {
 
 enum class PaneArea {
-    page,       ///< Central, and listed in the sidebar unless it is `perApplication` or has a `parent`.
-    child_page, ///< Central, and reached from its `parent` page ("topic" from "topics").
-    panel,      ///< A tab of the bottom panel.
+    page,        ///< Central, and listed in the sidebar unless it is `perApplication` or has a `parent`.
+    child_page,  ///< Central, and reached from its `parent` page ("topic" from "topics").
+    panel,       ///< A tab of the bottom panel.
+    preferences, ///< A tab of the Preferences dialog.
 };
 
 /// The sidebar's sections, from top to bottom. `account` is for pages whose contents all clusters share.

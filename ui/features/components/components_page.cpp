@@ -3,7 +3,7 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/pane_registry.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -39,29 +39,30 @@ Line componentLine(const ComponentStatus& it) {
 } // namespace
 
 void addComponentPanes(PaneRegistry& registry) {
-    registry.add(PaneInfo{.id = u"components"_s,
-                          .title = ComponentsPage::tr("Components"),
-                          .help = "components.md#manage-components-in-the-window",
-                          .order = 98,
-                          .icon = u"download"_s,
-                          .create = makePage<ComponentsPage>,
-                          .section = PaneSection::account,
-                          .keywords = u"install, aws-emulator, MiniStack, upstream, Java"_s,
-                          .needs = &api::Capabilities::local_cluster});
-    registry.add(pageAction(u"components.upstream"_s, ComponentsPage::tr("Choose the AWS emulator…"),
-                            u"upstream, LocalStack, Floci, moto"_s,
-                            {u"components"_s, {}, u"changeUpstream"_s}));
+    registry.add(
+        PaneInfo{.id = u"components"_s,
+                 .title = ComponentsPage::tr("Components"),
+                 .help = "components.md#manage-components-in-the-window",
+                 .area = PaneArea::preferences,
+                 .icon = u"download"_s,
+                 .create = makePage<ComponentsPage>,
+                 .keywords = u"install, aws-emulator, MiniStack, upstream, Java, LocalStack, Floci, moto"_s,
+                 .needs = &api::Capabilities::local_cluster});
 }
 
 ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(ComponentMonitor::of(cluster.account())) {
-    showLog_ = makeButton(tr("Show log"), "showComponentLog", this,
-                          [this] { cluster_.go(u"logs"_s, {u"component"_s, list_->key()}); });
+    showLog_ = makeButton(tr("Show log"), "showComponentLog", this, [this] {
+        cluster_.go(u"logs"_s, {u"component"_s, list_->key()});
+        window()->close();
+    });
     remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
     install_ = makeButton(tr("Install…"), "installSelected", this,
                           [this] { promptInstall(cluster_, this, list_->key(), {}, {}); });
     style::setKind(install_, "primary"_L1);
-    QVBoxLayout* column = beginPage(this, tr("Components"), {}, {showLog_, remove_, install_});
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->addLayout(lineOf({}, {showLog_, remove_, install_}));
     column->addWidget(banner_ = new Banner(this));
     list_ = new TableCard(u"components"_s, tr("Components"),
                           {{tr("Component")},

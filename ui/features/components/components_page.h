@@ -1,4 +1,5 @@
-// The Components page: installs and removes managed components, and chooses the AWS emulator. UI thread.
+// The Components tab of Preferences: installs and removes managed components, and chooses the AWS emulator.
+// UI thread.
 #pragma once
 
 #include "ui/core/panes/page.h"

@@ -53,9 +53,10 @@ InstallDialog::InstallDialog(AccountLink& account, const QString& component, con
     facts->addRow(tr("Licence"), licence_ = new QLabel(this));
     facts->addRow(tr("Size"), size_ = new QLabel(this));
     column->addLayout(facts);
-    auto* note = new QLabel(tr("Riparium downloads this version into your cache folder and verifies its "
-                               "checksums. It needs no root, and you can remove it on the Components page."),
-                            this);
+    auto* note =
+        new QLabel(tr("Riparium downloads this version into your cache folder and verifies its "
+                      "checksums. It needs no root, and you can remove it under Edit > Preferences."),
+                   this);
     style::setTone(note, style::Tone::muted);
     column->addWidget(note);
     column->addWidget(progress_ = new QProgressBar(this));

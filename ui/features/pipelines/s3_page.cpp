@@ -111,7 +111,7 @@ void S3Page::reload() {
         list_->empty().set(
             u"download"_s, tr("The AWS emulator is not installed"),
             tr("S3 is provided by the component aws-emulator. To use your own LocalStack, Floci "
-               "or moto instead, enter its URL on the Components page."),
+               "or moto instead, enter its URL under Edit > Preferences."),
             tr("Install the AWS emulator…"));
     };
     describeUpstream(cluster_.account(), this, described, [this, sequence](const QString& why) {

@@ -1,0 +1,125 @@
+#include "ui/shell/dialogs/preferences_dialog.h"
+
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/shell/closing.h"
+
+#include <QCoreApplication>
+#include <QDialog>
+#include <QFormLayout>
+#include <QTabWidget>
+#include <map>
+
+namespace ui {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+struct Preferences {
+    Q_DECLARE_TR_FUNCTIONS(ui::Preferences)
+};
+
+/// Adds a combo box for each set of exclusive options, such as theme and language.
+void addOptionRows(QFormLayout& form, const PaneRegistry& registry, QDialog* dialog) {
+    std::map<QString, QComboBox*> combos;
+    for (const ActionInfo& option : registry.actions()) {
+        if (!option.isChosen) continue;
+        QComboBox*& combo = combos[option.submenu];
+        if (!combo) {
+            form.addRow(option.submenu, combo = new QComboBox);
+            combo->setAccessibleName(option.submenu);
+            combo->setObjectName(option.id.section(u'.', 0, 0));
+            const auto apply = [&registry, combo, dialog] {
+                const ActionInfo* chosen = registry.action(combo->currentData().toString());
+                if (!chosen->isChosen()) chosen->run(nullptr, dialog->parentWidget());
+            };
+            // A new language rebuilds the window, which would close the dialog.
+            if (combo->objectName() == "language"_L1)
+                QObject::connect(dialog, &QDialog::finished, combo, apply);
+            else
+                QObject::connect(combo, &QComboBox::activated, combo, apply);
+        }
+        combo->addItem(option.shortTitle, option.id);
+        if (option.isChosen()) combo->setCurrentIndex(combo->count() - 1);
+    }
+}
+
+QWidget* makeGeneralPreferences(const PaneRegistry& registry, QDialog* dialog) {
+    auto* tab = new QWidget;
+    auto* form = new QFormLayout(tab);
+    form->setContentsMargins(0, 12, 0, 0);
+    form->setSpacing(12);
+    form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    addOptionRows(*form, registry, dialog);
+    auto* closed = new QComboBox(tab);
+    closed->setAccessibleName(Preferences::tr("When the window closes"));
+    // In the order of WhenClosed.
+    closed->addItems({Preferences::tr("Ask what to do with running clusters"),
+                      Preferences::tr("Keep clusters running"), Preferences::tr("Stop the clusters")});
+    closed->setCurrentIndex(static_cast<int>(whenClosed()));
+    QObject::connect(closed, &QComboBox::activated, closed,
+                     [](int index) { setWhenClosed(static_cast<WhenClosed>(index)); });
+    form->addRow(closed->accessibleName(), closed);
+    return tab;
+}
+
+QWidget* makePreferencesTab(const PaneInfo& pane, ClusterContext* cluster, QWidget* parent) {
+    if (cluster && pane.appliesTo(*cluster)) return pane.create(cluster, parent);
+    auto* empty = new EmptyState(parent);
+    empty->set(pane.icon, pane.title, Preferences::tr("Switch to a local cluster first."), {});
+    return empty;
+}
+
+void showPreferences(const PaneRegistry& registry, ClusterContext* cluster, QWidget* window,
+                     const QString& tab) {
+    auto* dialog = new QDialog(window);
+    dialog->setObjectName(u"preferences"_s);
+    QVBoxLayout* column = beginDialog(dialog, Preferences::tr("Preferences"));
+    auto* tabs = new QTabWidget(dialog);
+    tabs->setAccessibleName(dialog->windowTitle());
+    tabs->addTab(makeGeneralPreferences(registry, dialog), Preferences::tr("General"));
+    QObject::connect(tabs, &QTabWidget::currentChanged, tabs, [tabs] {
+        if (auto* page = qobject_cast<Page*>(tabs->currentWidget())) page->open({});
+    });
+    for (const PaneInfo* pane : registry.panes(PaneArea::preferences)) {
+        const int index = tabs->addTab(makePreferencesTab(*pane, cluster, tabs), pane->title);
+        if (pane->id == tab) tabs->setCurrentIndex(index);
+    }
+    column->addWidget(tabs, 1);
+    column->addLayout(lineOf({}, {makeButton(Preferences::tr("Close"), "closePreferences", dialog,
+                                             [dialog] { dialog->accept(); })}));
+    // Enter in a tab's table must not also press a button.
+    for (QPushButton* button : dialog->findChildren<QPushButton*>()) button->setAutoDefault(false);
+    dialog->resize(860, 540);
+    if (cluster) return openDialog(*cluster, dialog);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
+}
+
+} // namespace
+
+void addPreferencesActions(PaneRegistry& registry) {
+    const auto show = [&registry](const QString& tab) {
+        return [&registry, tab](ClusterContext* cluster, QWidget* window) {
+            showPreferences(registry, cluster, window, tab);
+        };
+    };
+    registry.add(ActionInfo{.id = u"app.preferences"_s,
+                            .title = Preferences::tr("Preferences") + u'…',
+                            .menu = u"edit"_s,
+                            .group = 1,
+                            .shortcut = QKeySequence(Qt::CTRL | Qt::Key_Comma),
+                            .needsCluster = false,
+                            .run = show({}),
+                            .keywords = u"settings, options"_s});
+    for (const PaneInfo* pane : registry.panes(PaneArea::preferences))
+        registry.add(ActionInfo{.id = u"preferences."_s + pane->id,
+                                .title = pane->title + u'…',
+                                .icon = pane->icon,
+                                .run = show(pane->id),
+                                .keywords = pane->keywords,
+                                .page = pane->id});
+}
+
+} // namespace ui
