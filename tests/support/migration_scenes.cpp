@@ -101,6 +101,7 @@ void replicatorDialogScene(WindowFixture& f, const char* button) {
 std::vector<Scene> migrationScenes() {
     using F = WindowFixture;
     return {
+        {"dialog-export-formats", [](F& f) { f.openRunning().run(u"cluster.export"_s); }},
         {"dialog-export", [](F& f) { twoDifferentClusters(f).run(u"document.export"_s); }},
         {"dialog-apply", [](F& f) { applyScene(f, u"shop.yaml"_s); }},
         {"dialog-apply-invalid", [](F& f) { applyScene(f, u"other/shop.yaml"_s); }},

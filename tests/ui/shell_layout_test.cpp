@@ -10,9 +10,11 @@
 #include "ui/shell/sidebar/page_list.h"
 #include "ui/shell/sidebar/sidebar.h"
 
+#include <QDialog>
 #include <QDir>
 #include <QLabel>
 #include <QMenu>
+#include <QRadioButton>
 #include <QTabBar>
 #include <QTest>
 
@@ -97,6 +99,18 @@ private slots:
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
         QCOMPARE(f.row(u"Dashboards"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), u"⚠ 1"_s);
+    }
+    void export_offers_every_format_and_starts_the_chosen_one() {
+        ShellLayout f;
+        f.cluster.run(u"cluster.export"_s);
+        auto* dialog = f.find<QDialog>("exportFormats");
+        QCOMPARE(dialog->windowTitle(), u"Export "_s + f.cluster.name());
+        QCOMPARE(dialog->findChildren<QRadioButton*>().size(), 4);
+        QVERIFY(f.find<QRadioButton>("document.export")->isChecked());
+        QVERIFY(!f.find<QRadioButton>("cluster.graduate")->isEnabled());
+        f.find<QRadioButton>("msk.export")->click();
+        QTest::keyClick(dialog, Qt::Key_Return);
+        QCOMPARE(f.location().page, u"msk"_s);
     }
     void the_switcher_changes_the_cluster_and_keeps_the_page() {
         ShellLayout f;

@@ -11,6 +11,7 @@
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/delete_cluster_dialog.h"
+#include "ui/shell/dialogs/export_format_dialog.h"
 #include "ui/shell/dialogs/preferences_dialog.h"
 #include "ui/shell/external/context_actions.h"
 #include "ui/shell/external/context_list.h"
@@ -158,11 +159,14 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{
         .id = u"cluster.save_as"_s,
         .title = WindowActions::tr("Save a copy as…"),
-        .menu = u"cluster"_s,
         .group = 1,
+        .shortTitle = WindowActions::tr("Cluster file"),
         .shortcut = QKeySequence::SaveAs,
         .run = [&window](ClusterContext* cluster, QWidget*) { promptSaveDocument(window, cluster); },
-        .offeredFor = OfferedFor::local});
+        .offeredFor = OfferedFor::local,
+        .exportNote =
+            WindowActions::tr("A copy of the cluster file, with the resources that it declares. Leaves out "
+                              "records, and resources that were created in other ways.")});
 }
 
 QString startDisabledReason(const ClusterContext* cluster) {
@@ -402,6 +406,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
 
 void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addClusterFileActions(registry, window);
+    addExportAction(registry);
     addAccessActions(registry, window);
     addLifecycleActions(registry, window);
     addEditAndNavigationActions(registry, window);

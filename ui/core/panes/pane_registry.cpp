@@ -25,6 +25,13 @@ std::vector<ActionInfo> PaneRegistry::actionsFor(const ClusterContext& cluster) 
     return all;
 }
 
+std::vector<const ActionInfo*> PaneRegistry::actionsByGroup() const {
+    std::vector<const ActionInfo*> sorted;
+    for (const ActionInfo& action : actions_) sorted.push_back(&action);
+    std::ranges::stable_sort(sorted, {}, &ActionInfo::group);
+    return sorted;
+}
+
 const PaneInfo* PaneRegistry::pane(const QString& id) const {
     const auto found = std::ranges::find(panes_, id, &PaneInfo::id);
     return found == panes_.end() ? nullptr : &*found;

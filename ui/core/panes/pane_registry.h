@@ -99,6 +99,8 @@ struct ActionInfo {
     OfferedFor offeredFor = OfferedFor::all;
     /// For an action that switches a setting of the cluster on and off: whether it is on.
     std::function<bool(const ClusterContext& cluster)> isChecked;
+    /// Makes the action a format of the Export dialog: says what it writes and what it leaves out.
+    QString exportNote;
 
     /// `cluster` is null if none is open.
     bool appliesTo(const ClusterContext* cluster) const {
@@ -127,6 +129,8 @@ public:
     /// The pages that share the sidebar entry of `page` and apply to the cluster, the entry's own page first.
     std::vector<const PaneInfo*> tabsOf(const PaneInfo& page, const ClusterContext& cluster) const;
     const std::vector<ActionInfo>& actions() const { return actions_; }
+    /// Sorted by `group`.
+    std::vector<const ActionInfo*> actionsByGroup() const;
     /// The actions of all ActionSources for the cluster's current state.
     std::vector<ActionInfo> actionsFor(const ClusterContext& cluster) const;
 

@@ -234,14 +234,18 @@ void addOperations(PaneRegistry& registry) {
                             .disabledReason = stopMaintenanceDisabledReason,
                             .run = runCommand<api::StopMaintenance>,
                             .offeredFor = OfferedFor::local});
-    registry.add(ActionInfo{.id = u"cluster.graduate"_s,
-                            .title = Operations::tr("Export to Apache Kafka…"),
-                            .menu = u"cluster"_s,
-                            .group = 2,
-                            .disabledReason = exportDisabledReason,
-                            .run = exportToKafka,
-                            .keywords = u"migrate"_s,
-                            .offeredFor = OfferedFor::local});
+    registry.add(ActionInfo{
+        .id = u"cluster.graduate"_s,
+        .title = Operations::tr("Export to Apache Kafka…"),
+        .group = 3,
+        .shortTitle = Operations::tr("Apache Kafka"),
+        .disabledReason = exportDisabledReason,
+        .run = exportToKafka,
+        .keywords = u"migrate"_s,
+        .offeredFor = OfferedFor::local,
+        .exportNote = Operations::tr(
+            "The configuration with which Apache Kafka starts on this data folder, with its records, users "
+            "and ACLs. Leaves out the services that Riparium runs beside the brokers.")});
 }
 
 } // namespace ui

@@ -125,7 +125,7 @@ void ApplyDialog::reload() {
     banner_->hide();
     if (path_->text().trimmed().isEmpty())
         return table_->showPlaceholder(u"document"_s, tr("Choose a document"),
-                                       tr("To get a first one, use Migration > Export document."));
+                                       tr("To get a first one, use File > Export."));
     table_->showPlaceholder(u"clock"_s, tr("Reading the document…"));
     loadDocumentInPool(port_, expandUserPath(path_->text()), this,
                        [this, sequence = planSequence_](const base::Result<api::ClusterDocument>& document) {

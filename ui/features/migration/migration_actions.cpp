@@ -49,7 +49,12 @@ void addMigrationActions(PaneRegistry& registry, const MigrationHost& host) {
     };
     registry.add(clusterDialogAction<ExportDialog>(
         host.migration,
-        describe(u"document.export"_s, MigrationActions::tr("Export document…"), 0, u"dump, YAML, JSON"_s)));
+        {.id = u"document.export"_s,
+         .title = MigrationActions::tr("Export document…"),
+         .shortTitle = MigrationActions::tr("Cluster document (YAML or JSON)"),
+         .keywords = u"dump, YAML, JSON"_s,
+         .exportNote = MigrationActions::tr("The AZs, topics, users, ACLs, quotas, schemas and connectors, "
+                                            "for version control. Leaves out records and passwords.")}));
     registry.add(clusterDialogAction<ApplyDialog>(
         host.migration, describe(u"document.apply"_s, MigrationActions::tr("Apply document…"), 0,
                                  u"plan, prune, dry run, YAML, JSON"_s)));

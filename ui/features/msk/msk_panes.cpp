@@ -73,13 +73,15 @@ void addMskPanes(PaneRegistry& registry) {
                           .create = makePage<CostPage>,
                           .keywords = u"price, bill, rates, cross-AZ traffic"_s,
                           .needs = &api::Capabilities::local_cluster});
-    registry.add(
-        ActionInfo{.id = u"msk.export"_s,
-                   .title = MskPanes::tr("Export as CloudFormation, Terraform or script"),
-                   .menu = u"cluster"_s,
-                   .group = 1,
-                   .run = [](ClusterContext* cluster, QWidget*) { cluster->go(u"msk"_s, {u"export"_s}); },
-                   .offeredFor = OfferedFor::local});
+    registry.add(ActionInfo{
+        .id = u"msk.export"_s,
+        .title = MskPanes::tr("Export as CloudFormation, Terraform or script"),
+        .group = 2,
+        .shortTitle = MskPanes::tr("Amazon MSK: CloudFormation, Terraform or a script"),
+        .run = [](ClusterContext* cluster, QWidget*) { cluster->go(u"msk"_s, {u"export"_s}); },
+        .offeredFor = OfferedFor::local,
+        .exportNote = MskPanes::tr("A file that creates the cluster and its topics on AWS. Leaves out "
+                                   "records and passwords. Only Terraform also creates the ACLs.")});
     registry.add(pageAction(u"iam.add"_s, MskPanes::tr("Add an IAM user or role…"), {},
                             {u"identities"_s, {}, u"addIdentity"_s}));
     registry.add(
