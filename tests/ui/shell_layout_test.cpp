@@ -14,6 +14,7 @@
 #include <QDir>
 #include <QLabel>
 #include <QMenu>
+#include <QMenuBar>
 #include <QRadioButton>
 #include <QTabBar>
 #include <QTest>
@@ -111,6 +112,17 @@ private slots:
         f.find<QRadioButton>("msk.export")->click();
         QTest::keyClick(dialog, Qt::Key_Return);
         QCOMPARE(f.location().page, u"msk"_s);
+    }
+    void no_menu_has_more_than_12_items() {
+        ShellLayout f;
+        for (const QAction* title : f.window().menuBar()->actions()) emit title->menu()->aboutToShow();
+        for (const QMenu* menu : f.window().menuBar()->findChildren<QMenu*>()) {
+            const auto isItem = [](const QAction* it) { return it->isVisible() && !it->isSeparator(); };
+            QVERIFY2(std::ranges::count_if(menu->actions(), isItem) <= 12, qPrintable(menu->title()));
+        }
+        const auto file = f.find<QMenu>("menu.file")->actions();
+        QCOMPARE(file.front()->objectName(), u"cluster.new"_s);
+        QCOMPARE(file.back()->objectName(), u"app.quit"_s);
     }
     void the_switcher_changes_the_cluster_and_keeps_the_page() {
         ShellLayout f;

@@ -32,8 +32,8 @@ QString deleteClusterDisabledReason(const ClusterContext* cluster) {
 void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters) {
     registry.add(ActionInfo{.id = u"cluster.delete"_s,
                             .title = DeleteClusterDialog::tr("Delete cluster…"),
-                            .menu = u"cluster"_s,
-                            .group = 3,
+                            .menu = u"file"_s,
+                            .group = 2,
                             .icon = u"trash"_s,
                             .disabledReason = deleteClusterDisabledReason,
                             .run =

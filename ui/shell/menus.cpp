@@ -9,10 +9,12 @@ using namespace Qt::StringLiterals;
 
 Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& recent)
     : QObject(&window), window_(window), registry_(registry), recent_(recent) {
-    menu(u"cluster"_s, tr("&Cluster"));
+    menu(u"file"_s, tr("&File"));
     menu(u"edit"_s, tr("&Edit"));
     menu(u"view"_s, tr("&View"));
     addViews();
+    menu(u"cluster"_s, tr("&Cluster"));
+    menu(u"data"_s, tr("&Data"));
     menu(u"faults"_s, tr("F&aults"));
     menu(u"migration"_s, tr("&Migration"));
     menu(u"help"_s, tr("&Help"));
@@ -33,7 +35,8 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
     made->setToolTipsVisible(true);
     made->setObjectName(u"menu."_s + id);
     int group = 0;
-    for (const ActionInfo& info : registry_.actions()) {
+    for (const ActionInfo* listed : registry_.actionsByGroup()) {
+        const ActionInfo& info = *listed;
         if (info.menu != id) continue;
         if (info.group != group && !made->isEmpty()) made->addSeparator();
         group = info.group;
@@ -65,19 +68,21 @@ void Menus::fillDynamicActions(QMenu* menu, const QString& id) {
     }
     if (!cluster_) return;
     std::map<QString, QMenu*> subs;
-    std::map<QString, int> groups;
+    const auto submenu = [&subs](QMenu* parent, const QString& title) {
+        if (title.isEmpty()) return parent;
+        QMenu*& sub = subs[title];
+        if (!sub) sub = parent->addMenu(title);
+        sub->setToolTipsVisible(true);
+        sub->menuAction()->setProperty("fromSource", true);
+        return sub;
+    };
+    int group = 0;
     for (const ActionInfo& info : registry_.actionsFor(*cluster_)) {
         if (info.menu != id) continue;
         if (subs.empty()) menu->addSeparator()->setProperty("fromSource", true);
-        QMenu*& sub = subs[info.submenu];
-        if (!sub) {
-            sub = menu->addMenu(info.submenu);
-            sub->setToolTipsVisible(true);
-            sub->menuAction()->setProperty("fromSource", true);
-            groups[info.submenu] = info.group;
-        }
-        if (groups[info.submenu] != info.group) sub->addSeparator();
-        groups[info.submenu] = info.group;
+        QMenu* sub = submenu(submenu(menu, info.category), info.submenu);
+        if (info.group != group && !sub->isEmpty()) sub->addSeparator();
+        group = info.group;
         QAction* action = sub->addAction(info.shortTitle);
         action->setObjectName(info.id);
         const QString disabledReason = info.disabledReason ? info.disabledReason(cluster_) : QString();
@@ -102,10 +107,11 @@ void Menus::fillRecent(QMenu* menu) {
 
 void Menus::addViews() {
     auto* view = window_.menuBar()->findChild<QMenu*>(u"menu.view"_s);
-    if (!view->isEmpty()) view->addSeparator();
+    auto* pages = new QMenu(tr("&Page"), view);
+    view->insertMenu(action(u"go.back"_s), pages);
     for (const PaneInfo* pane : registry_.panes(PaneArea::page)) {
         if (pane->shortcut.isEmpty()) continue;
-        QAction* go = view->addAction(pane->title);
+        QAction* go = pages->addAction(pane->title);
         go->setShortcut(pane->shortcut);
         connect(go, &QAction::triggered, this, [this, pane] {
             if (cluster_ && pane->appliesTo(*cluster_)) cluster_->go(pane->id);

@@ -106,6 +106,7 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{.id = u"aws.enable"_s,
                             .title = WindowActions::tr("Enable the AWS endpoint"),
                             .menu = u"cluster"_s,
+                            .group = 4,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { setAwsEndpoint(window, true); }});
     const auto whyNotDisable = [&window](const ClusterContext*) {
@@ -116,6 +117,7 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{.id = u"aws.disable"_s,
                             .title = WindowActions::tr("Disable the AWS endpoint"),
                             .menu = u"cluster"_s,
+                            .group = 4,
                             .needsCluster = false,
                             .disabledReason = whyNotDisable,
                             .run = [&window](ClusterContext*, QWidget*) { setAwsEndpoint(window, false); }});
@@ -123,7 +125,7 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
         .id = u"cluster.approvals"_s,
         .title = WindowActions::tr("Review approvals…"),
         .menu = u"cluster"_s,
-        .group = 2,
+        .group = 5,
         .run = [&window](ClusterContext* cluster, QWidget*) { window.approvals().review(*cluster); },
         .offeredFor = OfferedFor::local});
 }
@@ -131,27 +133,27 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
 void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{.id = u"cluster.new"_s,
                             .title = WindowActions::tr("New cluster…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .shortcut = QKeySequence::New,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.newCluster(); }});
     registry.add(ActionInfo{.id = u"cluster.new_msk"_s,
                             .title = WindowActions::tr("New MSK-style cluster…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) {
                                 (new MskClusterDialog(window.openClusters().account(), &window))->open();
                             }});
     registry.add(ActionInfo{.id = u"cluster.import"_s,
                             .title = WindowActions::tr("Import CloudFormation or Terraform…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) {
                                 importCluster(window.openClusters().account(), &window);
                             }});
     registry.add(ActionInfo{.id = u"cluster.open"_s,
                             .title = WindowActions::tr("Open…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .shortcut = QKeySequence::Open,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { openDialog(window); }});
@@ -186,7 +188,6 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         .id = u"cluster.start"_s,
         .title = WindowActions::tr("Start cluster"),
         .menu = u"cluster"_s,
-        .group = 2,
         .shortcut = QKeySequence(u"Ctrl+R"_s),
         .disabledReason = startDisabledReason,
         .run = [&window](ClusterContext* cluster, QWidget*) { window.openClusters().start(*cluster); },
@@ -195,14 +196,13 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         ActionInfo{.id = u"cluster.stop"_s,
                    .title = WindowActions::tr("Stop cluster…"),
                    .menu = u"cluster"_s,
-                   .group = 2,
                    .disabledReason = stopDisabledReason,
                    .run = [&window](ClusterContext* cluster, QWidget*) { window.stopCluster(*cluster); },
                    .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{.id = u"cluster.reveal"_s,
                             .title = WindowActions::tr("Show data folder"),
                             .menu = u"cluster"_s,
-                            .group = 2,
+                            .group = 5,
                             .run =
                                 [](ClusterContext* cluster, QWidget*) {
                                     const std::string& reported = cluster->bridge().cluster().data_dir;
@@ -214,14 +214,14 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{
         .id = u"cluster.close"_s,
         .title = WindowActions::tr("Close cluster"),
-        .menu = u"cluster"_s,
-        .group = 3,
+        .menu = u"file"_s,
+        .group = 2,
         .shortcut = QKeySequence::Close,
         .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
     addDeleteClusterAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"app.quit"_s,
                             .title = WindowActions::tr("Quit"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .group = 3,
                             .shortcut = QKeySequence(u"Ctrl+Q"_s),
                             .needsCluster = false,
@@ -280,6 +280,7 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
         registry.add(ActionInfo{.id = id,
                                 .title = title,
                                 .menu = u"view"_s,
+                                .group = 1,
                                 .shortcut = QKeySequence(keys),
                                 .needsCluster = false,
                                 .run = [run](ClusterContext*, QWidget*) { run(); }});

@@ -82,8 +82,9 @@ enum class OfferedFor { all, local, external };
 struct ActionInfo {
     QString id;         ///< "topic.create"
     QString title;      ///< Translated, and starts with a verb: "Create topic…".
-    QString menu;       ///< "cluster", "edit", "view", "faults", "help", or empty: command palette only
+    QString menu;       ///< "file", "cluster" and so on (shell/menus.cpp). Empty: command palette only.
     int group = 0;      ///< The group within the menu. Groups are divided by separators.
+    QString category;   ///< The title of the menu that contains the submenu, if any: "Brokers".
     QString submenu;    ///< The submenu's title, if any: "Broker 2", "Theme".
     QString shortTitle; ///< The title in a submenu or context menu: "Kill".
     QString icon;

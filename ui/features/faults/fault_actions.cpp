@@ -229,17 +229,19 @@ std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster) {
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     if (cluster.isExternal()) return {};
     std::vector<ActionInfo> all;
-    const auto add = [&](std::vector<ActionInfo> some) {
-        for (ActionInfo& action : some) all.push_back(std::move(action));
+    const auto add = [&](const QString& category, std::vector<ActionInfo> some) {
+        for (ActionInfo& action : some) all.emplace_back(std::move(action)).category = category;
     };
     const api::RowStore& rows = cluster.bridge().rows();
-    for (const auto& [name, az] : rows.azs) add(azFaults(cluster, name));
+    for (const auto& [name, az] : rows.azs) add(Faults::tr("Availability zones"), azFaults(cluster, name));
     for (auto a = rows.azs.begin(); a != rows.azs.end(); ++a)
-        for (auto b = std::next(a); b != rows.azs.end(); ++b) add(linkFaults(cluster, a->first, b->first));
-    for (const auto& [key, row] : rows.brokers) add(nodeFaults(cluster, {api::NodeKind::broker, key.id}));
+        for (auto b = std::next(a); b != rows.azs.end(); ++b)
+            add(Faults::tr("Links"), linkFaults(cluster, a->first, b->first));
+    for (const auto& [key, row] : rows.brokers)
+        add(Faults::tr("Brokers"), nodeFaults(cluster, {api::NodeKind::broker, key.id}));
     for (const auto& [key, row] : rows.controllers)
-        add(nodeFaults(cluster, {api::NodeKind::controller, key.id}));
-    add(remoteStoreFaults(cluster));
+        add(Faults::tr("Controllers"), nodeFaults(cluster, {api::NodeKind::controller, key.id}));
+    add({}, remoteStoreFaults(cluster));
     return all;
 }
 

@@ -110,7 +110,7 @@ void addReplicaActions(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"cluster.elect_preferred"_s,
                             .title = Operations::tr("Elect preferred leaders"),
                             .menu = u"cluster"_s,
-                            .group = 2,
+                            .group = 3,
                             .disabledReason = electDisabledReason,
                             .run = runCommand<api::ElectLeaders>,
                             .keywords = u"leader election, rebalance leaders"_s});
@@ -118,7 +118,7 @@ void addReplicaActions(PaneRegistry& registry) {
         .id = u"cluster.reassign"_s,
         .title = Operations::tr("Reassign partitions…"),
         .menu = u"cluster"_s,
-        .group = 2,
+        .group = 3,
         .disabledReason = [](const ClusterContext* cluster) { return reassignDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { ReassignDialog::show(*cluster, window); },
         .keywords = u"reassignment, move replicas, rebalance partitions, replication factor, throttle"_s});

@@ -68,8 +68,8 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
     const auto disabledReason = [](const ClusterContext* cluster) { return produceDisabledReason(*cluster); };
     registry.add(ActionInfo{.id = u"application.produce"_s,
                             .title = LoadGeneratorText::tr("Start a producer…"),
-                            .menu = u"cluster"_s,
-                            .group = 3,
+                            .menu = u"data"_s,
+                            .group = 1,
                             .icon = u"send"_s,
                             .disabledReason = disabledReason,
                             .run = [](ClusterContext* cluster, QWidget* window) {
@@ -77,8 +77,8 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
                             }});
     registry.add(ActionInfo{.id = u"application.consume"_s,
                             .title = LoadGeneratorText::tr("Start consumers…"),
-                            .menu = u"cluster"_s,
-                            .group = 3,
+                            .menu = u"data"_s,
+                            .group = 1,
                             .icon = u"groups"_s,
                             .disabledReason = disabledReason,
                             .run = [](ClusterContext* cluster, QWidget* window) {
@@ -87,8 +87,8 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
     registry.add(ActionInfo{
         .id = u"application.sample"_s,
         .title = LoadGeneratorText::tr("Load sample"),
-        .menu = u"cluster"_s,
-        .group = 3,
+        .menu = u"data"_s,
+        .group = 1,
         .icon = u"play"_s,
         .disabledReason = [](const ClusterContext* cluster) { return sampleDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { loadSample(*cluster, window); }});

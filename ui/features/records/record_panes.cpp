@@ -33,7 +33,7 @@ void addRecordPanes(PaneRegistry& registry) {
     registry.add(
         ActionInfo{.id = u"produce.show"_s,
                    .title = RecordPanes::tr("Produce a record"),
-                   .menu = u"view"_s,
+                   .menu = u"data"_s,
                    .icon = u"send"_s,
                    .shortcut = QKeySequence(u"Ctrl+Shift+P"_s),
                    .disabledReason = [](const ClusterContext* cluster) { return readOnlyReason(*cluster); },
@@ -41,7 +41,7 @@ void addRecordPanes(PaneRegistry& registry) {
     registry.add(ActionInfo{
         .id = u"produce.file"_s,
         .title = RecordPanes::tr("Produce from a file…"),
-        .menu = u"cluster"_s,
+        .menu = u"data"_s,
         .icon = u"document"_s,
         .disabledReason = [](const ClusterContext* cluster) { return produceDisabledReason(*cluster); },
         .run =

@@ -49,6 +49,7 @@ void addTimelinePanes(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"log.show"_s,
                             .title = TimelinePanes::tr("Show the log"),
                             .menu = u"view"_s,
+                            .group = 1,
                             .icon = u"log"_s,
                             .shortcut = QKeySequence(u"Ctrl+Shift+L"_s),
                             .needsCluster = false,

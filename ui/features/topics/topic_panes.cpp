@@ -83,8 +83,7 @@ void addTopicPanes(PaneRegistry& registry) {
     registry.add(ActionInfo{
         .id = u"topic.create"_s,
         .title = TopicPanes::tr("Create topic…"),
-        .menu = u"cluster"_s,
-        .group = 2,
+        .menu = u"data"_s,
         .icon = u"plus"_s,
         .shortcut = QKeySequence(u"Ctrl+Shift+N"_s),
         .disabledReason = [](const ClusterContext* cluster) { return topicAdminDisabledReason(*cluster); },

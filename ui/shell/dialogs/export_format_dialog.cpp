@@ -74,7 +74,7 @@ void promptExportFormat(const PaneRegistry& registry, ClusterContext& cluster, Q
 void addExportAction(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"cluster.export"_s,
                             .title = ExportFormats::tr("Export…"),
-                            .menu = u"cluster"_s,
+                            .menu = u"file"_s,
                             .group = 1,
                             .run = [&registry](ClusterContext* cluster, QWidget* window) {
                                 promptExportFormat(registry, *cluster, window);

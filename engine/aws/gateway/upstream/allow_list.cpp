@@ -62,7 +62,7 @@ constexpr AllowedOperations allowed_operations[] = {
 [[noreturn]] void refuse_unlisted(const std::string& service, std::string_view what) {
     constexpr std::pair<std::string_view, std::string_view> alternatives[] = {
         {"cloudformation", "Use Terraform, the AWS CLI or an SDK. To create a template's MSK cluster, choose "
-                           "Cluster > Import CloudFormation or Terraform in the window. "},
+                           "File > Import CloudFormation or Terraform in the window. "},
         {"pipes",
          "To deliver a topic's records, use a Lambda event source mapping, Firehose or a connector. "},
         {"kinesisanalytics", "To process a topic, use `ripariumctl sql` or run Flink on this machine. "},
