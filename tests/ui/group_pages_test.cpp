@@ -130,6 +130,19 @@ private slots:
             QVERIFY(button->toolTip().contains(u"1 member"_s));
         }
     }
+    void a_reset_starts_from_the_selected_partitions() {
+        GroupPagesFixture rig;
+        ui::GroupPage page(*rig.cluster);
+        page.show();
+        page.open({QString::fromStdString(emptyGroup().id)});
+        rig.respondWith({emptyGroup()});
+        for (ui::DataTable* table : page.findChildren<ui::DataTable*>())
+            if (table->accessibleName() == "Partitions"_L1) table->selectRow(0);
+        rig::button(page, u"Reset offsets…"_s)->click();
+        rig::button(page, u"Reset offsets"_s)->click();
+        const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
+        QVERIFY(rig.sent<api::ResetGroup>().at(0).second.offsets == wanted);
+    }
     void offsets_are_reset_as_previewed() {
         GroupPagesFixture rig;
         ui::ResetGroupDialog dialog(*rig.cluster, emptyGroup());

@@ -29,6 +29,12 @@ void CheckedRows::setAll(bool checked) {
     setChecked(keys, checked);
 }
 
+void CheckedRows::checkOnly(const QStringList& keys) {
+    checkedByDefault_ = false;
+    toggledKeys_.clear();
+    setChecked(keys, true);
+}
+
 void CheckedRows::toggleOnSpace(QAbstractItemView& view) {
     auto* space = new QShortcut(Qt::Key_Space, &view);
     space->setContext(Qt::WidgetShortcut);

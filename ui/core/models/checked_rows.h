@@ -19,6 +19,8 @@ public:
     void setChecked(const QStringList& keys, bool checked);
     /// Checks or unchecks all rows that are currently in the source model.
     void setAll(bool checked);
+    /// Unchecks all other rows, including those that are added later.
+    void checkOnly(const QStringList& keys);
     /// Makes Space toggle the selected rows of `view`, whichever column is current.
     void toggleOnSpace(QAbstractItemView& view);
 
@@ -30,7 +32,7 @@ signals:
     void checksChanged();
 
 private:
-    const bool checkedByDefault_;
+    bool checkedByDefault_;
     QSet<QString> toggledKeys_;
 };
 

@@ -153,6 +153,8 @@ void GroupPage::reset() {
     const api::Group* it = group();
     if (!it) return;
     auto* dialog = new ResetGroupDialog(cluster_, *it, window());
+    const QStringList selected = partitionsTab_->selectedPartitions();
+    if (partitionsTab_->isVisible() && !selected.isEmpty()) dialog->checkOnly(selected);
     connect(dialog, &QDialog::accepted, groupPoller_, &GroupPoller::poll);
     openDialog(cluster_, dialog);
 }

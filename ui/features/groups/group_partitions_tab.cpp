@@ -48,14 +48,14 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
     members->setUp(&members_, {180, 110, 60, -200}, false);
     membersCard_->body()->addWidget(members);
     auto* card = new Card(tr("Partitions"), this);
-    auto* partitions = new DataTable(u"group-partitions"_s, card);
-    partitions->setAccessibleName(tr("Partitions"));
-    partitions->setSelectionMode(QAbstractItemView::SingleSelection);
-    partitions->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    partitions->setUp(&sortProxy_, {-110, 74, 90, 90, 70, 100, 170}, true);
-    partitions->setTextElideMode(Qt::ElideMiddle);
-    connect(partitions, &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
-    card->body()->addWidget(partitions);
+    table_ = new DataTable(u"group-partitions"_s, card);
+    table_->setAccessibleName(tr("Partitions"));
+    table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
+    table_->setUp(&sortProxy_, {-110, 74, 90, 90, 70, 100, 170}, true);
+    table_->setTextElideMode(Qt::ElideMiddle);
+    connect(table_, &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
+    card->body()->addWidget(table_);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(10);
@@ -64,7 +64,10 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
 }
 
 void GroupPartitionsTab::setGroup(const api::Group& group) {
-    if (group.id != group_.id) nextRecords_.clear();
+    if (group.id != group_.id) {
+        nextRecords_.clear();
+        table_->clearSelection();
+    }
     group_ = group;
     showMembers(group);
     showPartitions();
@@ -97,6 +100,13 @@ void GroupPartitionsTab::showMembers(const api::Group& group) {
     std::sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.key < b.key; });
     members_.set(std::move(lines));
     membersCard_->setVisible(!group.members.empty());
+}
+
+QStringList GroupPartitionsTab::selectedPartitions() const {
+    QStringList keys;
+    for (const QModelIndex& row : table_->selectionModel()->selectedRows())
+        keys << row.data(LinesModel::keyRole).toString();
+    return keys;
 }
 
 void GroupPartitionsTab::showPartitions() {

@@ -11,6 +11,7 @@
 namespace ui {
 
 class Card;
+class DataTable;
 
 class GroupPartitionsTab : public QWidget {
     Q_OBJECT
@@ -20,6 +21,8 @@ public:
     void setGroup(const api::Group& group);
     /// The largest time lag of any partition. Nullopt if there is no lag or it is unknown.
     std::optional<qint64> behindMs() const;
+    /// As "topic/partition".
+    QStringList selectedPartitions() const;
 
 signals:
     /// behindMs() may have changed.
@@ -45,6 +48,7 @@ private:
     LinesModel members_;
     LinesModel partitions_;
     QSortFilterProxyModel sortProxy_;
+    DataTable* table_ = nullptr;
     Card* membersCard_ = nullptr;
 };
 
