@@ -120,6 +120,7 @@ private slots:
         f.script.sql.rows = {{{R"("eu")", "0", "1.5"}}};
         f.runAll(u"SELECT * FROM revenue EMIT CHANGES; INSERT INTO orders VALUES ('a', 1);"_s);
         QVERIFY(f.executed().ends_with("1);"));
+        QVERIFY(f.says("✓"));
         f.click("sqlPause");
         f.script.sql.rows = {{{R"("us")", "0", "null"}, true}};
         QTRY_COMPARE_WITH_TIMEOUT(f.last<api::FetchSqlRows>().max_rows, 0, 30'000);

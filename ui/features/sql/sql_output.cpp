@@ -118,13 +118,18 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
     lines.removeAll(QString());
     messages_->appendPlainText(sqlMessageParagraph(lines.join(u'\n')));
     messages_->moveCursor(QTextCursor::End);
-    if (result.error) return;
+    confirmation_.clear();
+    if (result.error) return refresh();
     if (result.cursor || !result.columns.empty())
         startResult(statement, result);
     else if (!runner_.rows().isOpen())
         tabs_->setCurrentWidget(messages_);
+    else
+        confirmation_ =
+            u"✓ "_s + qt(result.message.empty() ? statement.text : result.message).left(200).simplified();
     if (qt(statement.text).startsWith("EXPLAIN"_L1, Qt::CaseInsensitive)) tabs_->setCurrentWidget(messages_);
     if (!result.cursor && !result.query_id.empty()) diagnose(qt(result.query_id));
+    refresh();
 }
 
 void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
@@ -165,6 +170,7 @@ void SqlOutput::refresh() {
         parts << tr("The last %1 of %2 rows").arg(format::number(shown), format::number(model_->received()));
     else if (!model_->columns().empty())
         parts << tr("Rows: %1").arg(format::number(shown));
+    parts << confirmation_;
     parts.removeAll(QString());
     status_->setText(parts.join(u" · "_s));
     status_->setToolTip(qt(statement_.text).left(1000));

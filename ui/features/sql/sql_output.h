@@ -35,6 +35,7 @@ private:
     SqlResultModel* model_;
     api::SqlStatement statement_; ///< The statement whose rows are shown.
     QString pushQueryId_, diagnosedId_, endMessage_;
+    QString confirmation_; ///< The result of the last statement, if a push query keeps it from being shown.
     QTabWidget* tabs_;
     QStackedWidget* resultTab_;
     SqlResultTable* table_;
