@@ -87,6 +87,17 @@ private slots:
         f.click("sqlRun");
         QVERIFY(f.executed().ends_with("'JSON');SELECT * FROM visits EMIT CHANGES;"));
     }
+    void a_wrapped_line_fits_beside_the_line_numbers() {
+        QWidget page;
+        page.show();
+        ui::CodeEdit editor(ui::CodeEdit::Mode::edit, u"SQL"_s, &page);
+        editor.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        editor.resize(300, 200);
+        editor.show();
+        editor.setCode(u"BY "_s.repeated(30));
+        editor.grab();
+        QVERIFY(editor.document()->firstBlock().layout()->lineAt(0).width() <= editor.viewport()->width());
+    }
     void a_failed_server_shows_its_log_and_can_be_retried() {
         SqlFixture f;
         f.script.sql.row = {.state = api::SqlRow::State::failed, .problem = "Out of memory", .servers = 2};

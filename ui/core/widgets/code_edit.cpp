@@ -21,6 +21,8 @@ CodeEdit::CodeEdit(Mode mode, const QString& accessibleName, QWidget* parent)
     gutter_->installEventFilter(this);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEdit::placeGutter);
     connect(this, &QPlainTextEdit::updateRequest, gutter_, [this] { gutter_->update(); });
+    // Qt does not wrap the text again if the margin is first set during a resize.
+    placeGutter();
 }
 
 void CodeEdit::setCode(const QString& text) {
