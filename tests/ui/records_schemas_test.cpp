@@ -1,5 +1,6 @@
 // Reading, exporting and producing records that have a registered schema.
 
+#include "api/rows/schema_registry_row.h"
 #include "context.h"
 #include "serde/record_file.h"
 #include "support/test_program.h"
@@ -71,6 +72,34 @@ private slots:
         const serde::RecordDraft record = reader.next().value().value();
         QCOMPARE(base::as_text(record.value.value()), framed);
         QCOMPARE(base::as_text(record.key.value()), "5");
+    }
+    void the_format_follows_the_subject_unless_the_user_chose_one() {
+        using Form = ui::PayloadEdit::Form;
+        rig::Context context;
+        api::ClusterRow row = context.cluster->bridge().cluster();
+        row.features.edit<api::SchemaRegistryRow>().kind = api::SchemaRegistryRow::Kind::confluent;
+        context.session->next.cluster = row;
+        context.drain();
+        ui::PayloadEdit edit(context.cluster->bridge(), u"Value"_s, 2);
+        const auto formFor = [&](const QString& subject, std::size_t versions) {
+            edit.setSubject(subject);
+            api::SubjectResponse response;
+            response.versions.resize(versions);
+            context.answer(context.sent<api::DescribeSubject>().back().first, response);
+            return edit.form();
+        };
+        edit.setSubject(u"orders-value"_s);
+        QVERIFY(!edit.isValid()); // Nothing is sent before the format is known.
+        QCOMPARE(formFor(u"orders-value"_s, 1), Form::schema);
+        QCOMPARE(formFor(u"plain-value"_s, 0), Form::text);
+        QCOMPARE(formFor(u"orders-value"_s, 1), Form::schema);
+        edit.setForm(Form::text);
+        QCOMPARE(formFor(u"payments-value"_s, 1), Form::schema);
+        QCOMPARE(formFor(u"orders-value"_s, 1), Form::text);
+        edit.setForm(Form::null);
+        QCOMPARE(formFor(u"payments-value"_s, 1), Form::null);
+        edit.field()->insertPlainText(u"{"_s);
+        QCOMPARE(edit.form(), Form::schema);
     }
     void the_editor_validates_at_the_field_and_encodes() {
         rig::Context context;

@@ -338,9 +338,11 @@ int ProduceDock::partitionCount() const {
 }
 
 void ProduceDock::fillPartitions() {
-    key_->schemaPicker().suggest(topic() + u"-key"_s);
-    value_->schemaPicker().suggest(topic() + u"-value"_s);
     const int count = partitionCount();
+    if (count > 0) {
+        key_->setSubject(topic() + u"-key"_s);
+        value_->setSubject(topic() + u"-value"_s);
+    }
     if (partition_->count() == count + 1) return;
     const QSignalBlocker quiet(partition_);
     const int chosen = partition_->currentIndex();

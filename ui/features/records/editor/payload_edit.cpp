@@ -1,5 +1,7 @@
 #include "ui/features/records/editor/payload_edit.h"
 
+#include "api/rows/schema_registry_row.h"
+#include "ui/core/bridge/session_bridge.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
@@ -22,7 +24,7 @@ constexpr qsizetype maxValidatedSize = 1 << 20;
 } // namespace
 
 PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines, QWidget* parent)
-    : QWidget(parent), singleLine_(lines == 1) {
+    : QWidget(parent), bridge_(bridge), singleLine_(lines == 1) {
     auto* caption = new QLabel(title, this);
     style::styleLabel(caption, style::Text::caption, style::Tone::muted);
     validationLabel_ = new QLabel(this);
@@ -67,11 +69,14 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
         // Typing into a null field switches it to text.
         if (form() == Form::null && !field_->document()->isEmpty()) {
             textBeforeNull_.clear();
-            setForm(Form::text);
+            proposeForm(textForm());
         }
         refresh();
     });
-    connect(encodingBox_, &QComboBox::currentIndexChanged, this, &PayloadEdit::onFormSelected);
+    connect(encodingBox_, &QComboBox::currentIndexChanged, this, [this] {
+        if (form() == Form::text || form() == Form::schema) chosenForms_[subject_] = form();
+        onFormSelected();
+    });
     refresh();
 }
 
@@ -84,12 +89,53 @@ void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
     column->insertWidget(2, schemaLabel_);
     connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
     connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
+    connect(picker_, &SchemaPicker::registryChanged, this, &PayloadEdit::lookUpSubject);
+}
+
+void PayloadEdit::setSubject(const QString& subject) {
+    if (std::exchange(subject_, subject) == subject) return;
+    picker_->choose({subject});
+    subjectExists_.reset();
+    lookUpSubject();
+}
+
+void PayloadEdit::lookUpSubject() {
+    const auto apply = [this](std::optional<bool> exists) {
+        subjectExists_ = exists;
+        proposeForm(form() == Form::text || form() == Form::schema ? textForm() : form());
+    };
+    using Registry = api::SchemaRegistryRow;
+    if (subject_.isEmpty() || bridge_.cluster().features.get<Registry>().kind == Registry::Kind::none)
+        return apply(false);
+    apply(subjectExists_);
+    bridge_.submit(
+        api::DescribeSubject{subject_.toStdString()}, this,
+        [this, apply, subject = subject_](const api::ResponseBody& response) {
+            if (subject != subject_) return;
+            const auto* found = response.get_if<api::SubjectResponse>();
+            // An outage of the registry must not turn off the schema.
+            if (!found) return apply(subjectExists_.value_or(false));
+            apply(std::ranges::any_of(found->versions, [](const auto& version) { return !version.deleted; }));
+        });
+}
+
+PayloadEdit::Form PayloadEdit::textForm() const {
+    if (const auto chosen = chosenForms_.find(subject_); chosen != chosenForms_.end()) return chosen->second;
+    return subjectExists_.value_or(false) ? Form::schema : Form::text;
+}
+
+void PayloadEdit::proposeForm(Form form) {
+    const QSignalBlocker quiet(encodingBox_);
+    setForm(form);
+    refresh();
 }
 
 void PayloadEdit::encode() {
     encoded_.clear();
     field_->setExtraSelections({});
     schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
+    if (form() == Form::text && !subjectExists_ && !chosenForms_.contains(subject_))
+        schemaProblem_ = SchemaPicker::tr("Loading the schema…");
     if (form() != Form::schema || !picker_->encoder()) return;
     auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
     if (result) {
@@ -158,6 +204,7 @@ void PayloadEdit::setPayload(const Payload& payload) {
     const QByteArray bytes(reinterpret_cast<const char*>(payload->data()),
                            static_cast<qsizetype>(payload->size()));
     if (isText(*payload)) {
+        chosenForms_[subject_] = Form::text; // The record is sent as it was.
         setForm(Form::text);
         field_->setPlainText(QString::fromUtf8(bytes));
         // The editor would alter line endings, non-breaking spaces and BOMs, so show such data as hex.
@@ -172,7 +219,8 @@ PayloadEdit::Draft PayloadEdit::draft() const {
 }
 
 void PayloadEdit::restore(const Draft& draft) {
-    setForm(Form::text);
+    proposeForm(Form::text);
+    if (draft.form == Form::text && !draft.text.isEmpty()) chosenForms_[subject_] = Form::text;
     field_->setPlainText(draft.text);
     picker_->choose(draft.schema);
     setForm(draft.form);
@@ -216,6 +264,9 @@ void PayloadEdit::refresh() {
     } else if (form() == Form::schema && isValid()) {
         verdict = tr("%1 bytes").arg(encoded_.size());
         tone = style::Tone::ok;
+    } else if (form() == Form::text && subjectExists_.value_or(false)) {
+        verdict = tr("⚠ schema not used");
+        tone = style::Tone::warning;
     } else if (form() == Form::text && !singleLine_ && text.size() < maxValidatedSize) {
         // Validate only text that starts like JSON, since plain text is allowed too.
         const QString start = text.trimmed().left(1);

@@ -6,6 +6,7 @@
 #include "ui/features/records/editor/schema_picker.h"
 
 #include <QWidget>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -30,6 +31,9 @@ public:
     void setPayload(const Payload& payload);
     Form form() const;
     void setForm(Form form);
+    /// Sets the subject of the target topic, such as "orders-value". Text is then encoded with its schema if
+    /// it has one, unless the user has chosen otherwise for that subject.
+    void setSubject(const QString& subject);
     /// The input as it was typed, even if it is not valid.
     struct Draft {
         Form form = Form::text;
@@ -40,7 +44,7 @@ public:
     void restore(const Draft& draft);
     /// Returns false while the hex input is incomplete or there is a schemaProblem().
     bool isValid() const;
-    /// Why the JSON cannot be encoded. Empty if it can, and in the other forms.
+    /// Why the JSON cannot be encoded, or that the subject is still being looked up. Otherwise empty.
     const QString& schemaProblem() const { return schemaProblem_; }
     SchemaPicker& schemaPicker() { return *picker_; }
     QPlainTextEdit* field() { return field_; }
@@ -53,11 +57,20 @@ protected:
 
 private:
     void onFormSelected();
+    void lookUpSubject();
+    /// Form::text or Form::schema, for the current subject.
+    Form textForm() const;
+    /// Changes the form without recording it as a choice.
+    void proposeForm(Form form);
     void refresh();
     void buildSchemaRows(SessionBridge& bridge, const QString& title);
     void encode();
     void insertSample();
 
+    SessionBridge& bridge_;
+    QString subject_;
+    std::optional<bool> subjectExists_ = false; ///< Nullopt during the first lookup.
+    std::map<QString, Form> chosenForms_;       ///< Form::text or Form::schema, by subject.
     QComboBox* encodingBox_;
     QLabel* validationLabel_;
     QPlainTextEdit* field_;

@@ -68,7 +68,9 @@ SchemaPicker::SchemaPicker(SessionBridge& bridge, const QString& title, QWidget*
     connect(&bridge_, &SessionBridge::clusterChanged, this,
             [this, last = bridge_.cluster().features.get<api::SchemaRegistryRow>()]() mutable {
                 const api::SchemaRegistryRow& now = bridge_.cluster().features.get<api::SchemaRegistryRow>();
-                if (std::exchange(last, now) != now) loadTimer_->start();
+                if (std::exchange(last, now) == now) return;
+                loadTimer_->start();
+                emit registryChanged();
             });
     choose({});
 }
@@ -81,11 +83,6 @@ void SchemaPicker::choose(Choice choice) {
     version_->setText(u"v…"_s);
     setResult({}, choice_.subject.isEmpty() ? tr("Choose a subject first.") : tr("Loading the schema…"));
     loadTimer_->start();
-}
-
-void SchemaPicker::suggest(const QString& subject) {
-    if (std::exchange(suggestion_, subject) == choice_.subject && subject != choice_.subject)
-        choose({subject});
 }
 
 void SchemaPicker::showEvent(QShowEvent* event) {

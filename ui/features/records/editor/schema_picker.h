@@ -31,14 +31,13 @@ public:
 
     const Choice& choice() const { return choice_; }
     void choose(Choice choice);
-    /// Chooses `subject`, unless the user has replaced the previous suggestion.
-    void suggest(const QString& subject);
     /// Null while there is a problem().
     const serde::Encoder* encoder() const { return encoder_ ? &*encoder_ : nullptr; }
     const QString& problem() const { return problem_; }
 
 signals:
     void changed();
+    void registryChanged();
     void sampleRequested();
 
 protected:
@@ -56,7 +55,7 @@ private:
     QPushButton* sample_;
     QTimer* loadTimer_;
     Choice choice_;
-    QString suggestion_, problem_;
+    QString problem_;
     std::optional<serde::Encoder> encoder_;
     int generation_ = 0; ///< Identifies the responses that are still wanted.
 };
