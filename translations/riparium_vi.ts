@@ -1709,10 +1709,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Nhấn Enter để đọc tài liệu</translation>
     </message>
     <message>
-        <source>To get a first one, use Migration &gt; Export document.</source>
-        <translation>Để có tài liệu đầu tiên, hãy dùng Di chuyển &gt; Xuất tài liệu.</translation>
-    </message>
-    <message>
         <source>The document cannot be used</source>
         <translation>Không dùng được tài liệu này</translation>
     </message>
@@ -1815,6 +1811,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>The document declares no topics, users, ACLs, quotas, schemas or connectors.</source>
         <translation>Tài liệu không khai báo topic, người dùng, ACL, quota, schema hay connector nào.</translation>
+    </message>
+    <message>
+        <source>To get a first one, use File &gt; Export.</source>
+        <translation>Để có tài liệu đầu tiên, hãy dùng Tệp &gt; Xuất.</translation>
     </message>
 </context>
 <context>
@@ -3463,10 +3463,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Components</source>
         <translation>Thành phần</translation>
-    </message>
-    <message>
-        <source>Choose the AWS emulator…</source>
-        <translation>Chọn trình giả lập AWS…</translation>
     </message>
     <message>
         <source>Show log</source>
@@ -7372,6 +7368,21 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::ExportFormats</name>
+    <message>
+        <source>Export %1</source>
+        <translation>Xuất %1</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+</context>
+<context>
     <name>ui::ExternalClientConfig</name>
     <message>
         <source>Java properties</source>
@@ -7713,6 +7724,22 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Restore the remote store</source>
         <translation>Khôi phục kho từ xa</translation>
+    </message>
+    <message>
+        <source>Availability zones</source>
+        <translation>Vùng sẵn sàng (AZ)</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <translation>Đường truyền</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Controllers</source>
+        <translation>Controller</translation>
     </message>
 </context>
 <context>
@@ -8902,10 +8929,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Kích thước</translation>
     </message>
     <message>
-        <source>Riparium downloads this version into your cache folder and verifies its checksums. It needs no root, and you can remove it on the Components page.</source>
-        <translation>Riparium tải phiên bản này vào thư mục cache của bạn và kiểm tra checksum. Không cần quyền root, và bạn có thể gỡ nó ở trang Thành phần.</translation>
-    </message>
-    <message>
         <source>Installation progress</source>
         <translation>Tiến độ cài đặt</translation>
     </message>
@@ -8920,6 +8943,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Retry</source>
         <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Riparium downloads this version into your cache folder and verifies its checksums. It needs no root, and you can remove it under Edit &gt; Preferences.</source>
+        <translation>Riparium tải phiên bản này vào thư mục cache của bạn và kiểm tra checksum. Không cần quyền root, và bạn có thể gỡ nó trong Sửa &gt; Tùy chọn.</translation>
     </message>
 </context>
 <context>
@@ -10529,28 +10556,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>&amp;Sự cố</translation>
     </message>
     <message>
-        <source>When the window &amp;closes</source>
-        <translation>Khi đóng &amp;cửa sổ</translation>
-    </message>
-    <message>
-        <source>&amp;Ask what to do with running clusters</source>
-        <translation>&amp;Hỏi phải làm gì với các cụm đang chạy</translation>
-    </message>
-    <message>
-        <source>&amp;Keep them running</source>
-        <translation>Cứ để chúng &amp;chạy</translation>
-    </message>
-    <message>
-        <source>&amp;Stop them</source>
-        <translation>&amp;Dừng chúng</translation>
-    </message>
-    <message>
         <source>No recent clusters</source>
         <translation>Không có cụm gần đây</translation>
     </message>
     <message>
         <source>&amp;Migration</source>
         <translation>&amp;Di chuyển</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>Tệ&amp;p</translation>
+    </message>
+    <message>
+        <source>&amp;Data</source>
+        <translation>Dữ &amp;liệu</translation>
+    </message>
+    <message>
+        <source>&amp;Page</source>
+        <translation>&amp;Trang</translation>
     </message>
 </context>
 <context>
@@ -10724,6 +10747,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Copy topics to another cluster…</source>
         <translation>Sao chép topic sang cụm khác…</translation>
+    </message>
+    <message>
+        <source>Cluster document (YAML or JSON)</source>
+        <translation>Tài liệu cụm (YAML hoặc JSON)</translation>
+    </message>
+    <message>
+        <source>The AZs, topics, users, ACLs, quotas, schemas and connectors, for version control. Leaves out records and passwords.</source>
+        <translation>Các AZ, topic, người dùng, ACL, quota, schema và connector, để quản lý phiên bản. Không gồm bản ghi và mật khẩu.</translation>
     </message>
 </context>
 <context>
@@ -11230,6 +11261,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Create an MSK Replicator…</source>
         <translation>Tạo MSK Replicator…</translation>
+    </message>
+    <message>
+        <source>Amazon MSK: CloudFormation, Terraform or a script</source>
+        <translation>Amazon MSK: CloudFormation, Terraform hoặc script</translation>
+    </message>
+    <message>
+        <source>A file that creates the cluster and its topics on AWS. Leaves out records and passwords. Only Terraform also creates the ACLs.</source>
+        <translation>Tệp dùng để tạo cụm và các topic trên AWS. Không gồm bản ghi và mật khẩu. Chỉ Terraform mới tạo cả ACL.</translation>
     </message>
 </context>
 <context>
@@ -11855,6 +11894,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Show configuration</source>
         <translation>Xem cấu hình</translation>
     </message>
+    <message>
+        <source>Apache Kafka</source>
+        <translation>Apache Kafka</translation>
+    </message>
+    <message>
+        <source>The configuration with which Apache Kafka starts on this data folder, with its records, users and ACLs. Leaves out the services that Riparium runs beside the brokers.</source>
+        <translation>Cấu hình để Apache Kafka khởi động trên thư mục dữ liệu này, cùng bản ghi, người dùng và ACL. Không gồm các dịch vụ mà Riparium chạy bên cạnh broker.</translation>
+    </message>
 </context>
 <context>
     <name>ui::OutcomeModel</name>
@@ -11916,14 +11963,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Monitor</source>
         <translation>Giám sát</translation>
     </message>
-    <message>
-        <source>Inspect</source>
-        <translation>Kiểm tra</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Thiết lập</translation>
-    </message>
 </context>
 <context>
     <name>ui::PageParts</name>
@@ -11934,6 +11973,13 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Could not write %1: %2</source>
         <translation>Không ghi được %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PageTabs</name>
+    <message>
+        <source>Related pages</source>
+        <translation>Các trang liên quan</translation>
     </message>
 </context>
 <context>
@@ -12440,6 +12486,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>empty, not null</source>
         <translation>rỗng, khác null</translation>
     </message>
+    <message>
+        <source>⚠ schema not used</source>
+        <translation>⚠ bỏ qua schema</translation>
+    </message>
 </context>
 <context>
     <name>ui::PipelineDetail</name>
@@ -12770,6 +12820,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>Delete</source>
         <translation>Xóa</translation>
     </message>
+    <message>
+        <source>Lambda and Firehose</source>
+        <translation>Lambda và Firehose</translation>
+    </message>
 </context>
 <context>
     <name>ui::PluginInstallDialog</name>
@@ -12950,6 +13004,41 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>The brokers are not responding. This data is from %1; ages and lags are extrapolated from it.</source>
         <translation>Broker không phản hồi. Dữ liệu này có từ %1; tuổi và độ trễ được ngoại suy từ đó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Preferences</name>
+    <message>
+        <source>When the window closes</source>
+        <translation>Khi đóng cửa sổ</translation>
+    </message>
+    <message>
+        <source>Ask what to do with running clusters</source>
+        <translation>Hỏi phải làm gì với các cụm đang chạy</translation>
+    </message>
+    <message>
+        <source>Keep clusters running</source>
+        <translation>Để các cụm tiếp tục chạy</translation>
+    </message>
+    <message>
+        <source>Stop the clusters</source>
+        <translation>Dừng các cụm</translation>
+    </message>
+    <message>
+        <source>Switch to a local cluster first.</source>
+        <translation>Hãy chuyển sang một cụm cục bộ trước.</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>Tùy chọn</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Chung</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
     </message>
 </context>
 <context>
@@ -16203,10 +16292,6 @@ phút vừa qua</translation>
         <translation>Trình giả lập AWS chưa được cài đặt</translation>
     </message>
     <message>
-        <source>S3 is provided by the component aws-emulator. To use your own LocalStack, Floci or moto instead, enter its URL on the Components page.</source>
-        <translation>S3 do thành phần aws-emulator cung cấp. Để dùng LocalStack, Floci hoặc moto của bạn, hãy nhập URL của nó ở trang Thành phần.</translation>
-    </message>
-    <message>
         <source>Install the AWS emulator…</source>
         <translation>Cài đặt trình giả lập AWS…</translation>
     </message>
@@ -16217,10 +16302,6 @@ phút vừa qua</translation>
     <message>
         <source>No buckets</source>
         <translation>Không có bucket</translation>
-    </message>
-    <message>
-        <source>Create a Firehose stream on the Pipelines page, or a bucket with the AWS CLI.</source>
-        <translation>Hãy tạo stream Firehose ở trang Pipeline, hoặc tạo bucket bằng AWS CLI.</translation>
     </message>
     <message>
         <source>No objects</source>
@@ -16273,6 +16354,14 @@ phút vừa qua</translation>
     <message>
         <source>All files (*)</source>
         <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>S3 is provided by the component aws-emulator. To use your own LocalStack, Floci or moto instead, enter its URL under Edit &gt; Preferences.</source>
+        <translation>S3 do thành phần aws-emulator cung cấp. Để dùng LocalStack, Floci hoặc moto của bạn, hãy nhập URL của nó trong Sửa &gt; Tùy chọn.</translation>
+    </message>
+    <message>
+        <source>Create a Firehose stream on the Lambda and Firehose page, or a bucket with the AWS CLI.</source>
+        <translation>Hãy tạo stream Firehose ở trang Lambda và Firehose, hoặc tạo bucket bằng AWS CLI.</translation>
     </message>
 </context>
 <context>
@@ -17811,10 +17900,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Pages of the cluster</source>
         <translation>Các trang của cụm</translation>
-    </message>
-    <message>
-        <source>Pages of the AWS account</source>
-        <translation>Các trang của tài khoản AWS</translation>
     </message>
 </context>
 <context>
@@ -20906,22 +20991,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Dừng cụm…</translation>
     </message>
     <message>
-        <source>&amp;Theme</source>
-        <translation>&amp;Giao diện</translation>
-    </message>
-    <message>
-        <source>&amp;Light</source>
-        <translation>&amp;Sáng</translation>
-    </message>
-    <message>
-        <source>&amp;Dark</source>
-        <translation>&amp;Tối</translation>
-    </message>
-    <message>
-        <source>La&amp;nguage</source>
-        <translation>&amp;Ngôn ngữ (Language)</translation>
-    </message>
-    <message>
         <source>Language: %1</source>
         <translation>Ngôn ngữ: %1</translation>
     </message>
@@ -20990,10 +21059,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Giao diện hệ thống</translation>
     </message>
     <message>
-        <source>&amp;System default</source>
-        <translation>&amp;Mặc định hệ thống</translation>
-    </message>
-    <message>
         <source>System language</source>
         <translation>Ngôn ngữ hệ thống</translation>
     </message>
@@ -21020,6 +21085,38 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
+    </message>
+    <message>
+        <source>Cluster file</source>
+        <translation>Tệp cụm</translation>
+    </message>
+    <message>
+        <source>A copy of the cluster file, with the resources that it declares. Leaves out records, and resources that were created in other ways.</source>
+        <translation>Bản sao của tệp cụm, cùng các tài nguyên mà tệp khai báo. Không gồm bản ghi và các tài nguyên được tạo bằng cách khác.</translation>
+    </message>
+    <message>
+        <source>Next related page</source>
+        <translation>Trang liên quan tiếp theo</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>Giao diện</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Sáng</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Tối</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>Mặc định hệ thống</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Ngôn ngữ (Language)</translation>
     </message>
 </context>
 <context>
