@@ -15,6 +15,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
+#include <QPlainTextEdit>
 #include <QRadioButton>
 #include <QTabBar>
 #include <QTest>
@@ -188,6 +189,16 @@ private slots:
         QTRY_VERIFY(f.find<QTabBar>("panelTabs")->tabText(0).back().isDigit());
         QCOMPARE(f.window().panel().currentPane(), u"produce"_s);
         QVERIFY(!f.find<QLabel>("latestEvent")->text().isEmpty());
+    }
+    void produce_shows_five_lines_of_the_value_at_1100_by_700() {
+        ShellLayout f;
+        f.window().resize(1100, 700);
+        f.cluster.run(u"produce.show"_s);
+        support::settle(f);
+        const auto* value = qobject_cast<QPlainTextEdit*>(f.window().focusWidget());
+        QVERIFY(value && value->accessibleName() == "Value"_L1);
+        QCOMPARE_GE(value->viewport()->visibleRegion().boundingRect().height(),
+                    5 * value->fontMetrics().lineSpacing());
     }
     void ten_records_are_visible_at_1100_by_700_with_the_panel_open() {
         ShellLayout f;

@@ -72,7 +72,7 @@ struct ProduceInput {
 } // namespace
 
 ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    // Only the fields scroll, so the Send button and the result stay visible.
+    // The value, the Send button and the result stay visible. The other fields scroll.
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -81,8 +81,10 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
     auto* column = new QVBoxLayout(fields);
     column->setContentsMargins(4, 0, 0, 0);
     column->setSpacing(6);
-    column->addLayout(buildChoices());
-    column->addLayout(buildFields(), 1);
+    column->addLayout(buildDestination());
+    column->addLayout(buildFields());
+    column->addLayout(buildProducerSettings());
+    column->addStretch(1);
     scroll->setWidget(fields);
     for (QWidget* ground : {static_cast<QWidget*>(fields), scroll->viewport()})
         ground->setAutoFillBackground(false);
@@ -92,7 +94,8 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
     auto* whole = new QHBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->setSpacing(12);
-    whole->addWidget(scroll, 4);
+    whole->addWidget(scroll, 3);
+    whole->addWidget(value_, 3);
     whole->addLayout(foot, 1);
     setFocusProxy(value_->field());
     addSubmitShortcut(*this, [this] { send(); });
@@ -152,7 +155,7 @@ void ProduceDock::keepDraft() {
     });
 }
 
-QLayout* ProduceDock::buildChoices() {
+QLayout* ProduceDock::buildDestination() {
     topic_ = new QComboBox(this);
     topic_->setEditable(true);
     topic_->setInsertPolicy(QComboBox::NoInsert);
@@ -167,6 +170,14 @@ QLayout* ProduceDock::buildChoices() {
     });
     partition_ = new QComboBox(this);
     connect(partition_, &QComboBox::currentIndexChanged, this, &ProduceDock::refresh);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(4);
+    addCaptioned(row, tr("Topic"), topic_, 1);
+    addCaptioned(row, tr("Partition"), partition_);
+    return row;
+}
+
+QLayout* ProduceDock::buildProducerSettings() {
     compression_ = new QComboBox(this);
     for (int codec = 0; codec <= static_cast<int>(api::Compression::zstd); ++codec)
         compression_->addItem(codecName(static_cast<api::Compression>(codec)), codec);
@@ -179,9 +190,7 @@ QLayout* ProduceDock::buildChoices() {
     acks_->setItemData(2, tr("acks=0: do not wait, so the offset is unknown"), Qt::ToolTipRole);
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
-    addCaptioned(row, tr("Topic"), topic_, 1);
-    addCaptioned(row, tr("Partition"), partition_);
-    addCaptioned(row, tr("Compression"), compression_);
+    addCaptioned(row, tr("Compression"), compression_, 1);
     addCaptioned(row, tr("Acks"), acks_);
     return row;
 }
@@ -208,23 +217,16 @@ QLayout* ProduceDock::buildFields() {
     connect(useTimestamp_, &QCheckBox::toggled, time_, &QWidget::setEnabled);
     connect(useTimestamp_, &QCheckBox::toggled, this, &ProduceDock::refresh);
     connect(time_, &QLineEdit::textChanged, this, &ProduceDock::refresh);
-    auto* first = new QVBoxLayout;
-    first->addWidget(key_);
-    first->addWidget(destination_);
-    auto* last = new QVBoxLayout;
-    last->addWidget(headers_);
-    last->addWidget(useTimestamp_);
-    last->addWidget(time_);
-    for (QVBoxLayout* side : {first, last}) {
-        side->setSpacing(3);
-        side->addStretch(1);
-    }
-    auto* row = new QHBoxLayout;
-    row->setSpacing(12);
-    row->addLayout(first, 2);
-    row->addWidget(value_, 3);
-    row->addLayout(last, 2);
-    return row;
+    auto* timestamp = new QHBoxLayout;
+    timestamp->addWidget(useTimestamp_);
+    timestamp->addWidget(time_, 1);
+    auto* column = new QVBoxLayout;
+    column->setSpacing(3);
+    column->addWidget(key_);
+    column->addWidget(destination_);
+    column->addWidget(headers_);
+    column->addLayout(timestamp);
+    return column;
 }
 
 void ProduceDock::buildFoot(QVBoxLayout* column) {

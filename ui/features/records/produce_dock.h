@@ -43,7 +43,8 @@ public:
     void stop();
 
 private:
-    QLayout* buildChoices();
+    QLayout* buildDestination();
+    QLayout* buildProducerSettings();
     QLayout* buildFields();
     void keepDraft();
     void buildFoot(QVBoxLayout* column);

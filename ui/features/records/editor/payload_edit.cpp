@@ -38,6 +38,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
     field_ = new QPlainTextEdit(this);
     field_->setFont(style::font(style::Text::mono));
     field_->setAccessibleName(title);
+    if (!singleLine_) field_->document()->setDocumentMargin(0);
     field_->setTabChangesFocus(true);
     field_->setWordWrapMode(QTextOption::WrapAnywhere); // Keeps editing fast on long lines.
     field_->setLineWrapMode(singleLine_ ? QPlainTextEdit::NoWrap : QPlainTextEdit::WidgetWidth);
@@ -85,8 +86,8 @@ void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
     schemaLabel_ = new ElidedLabel(this);
     style::styleLabel(schemaLabel_, style::Text::caption, style::Tone::bad);
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->insertWidget(1, picker_);
-    column->insertWidget(2, schemaLabel_);
+    static_cast<QHBoxLayout*>(column->itemAt(0)->layout())->insertWidget(1, picker_, 1);
+    column->addWidget(schemaLabel_);
     connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
     connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
     connect(picker_, &SchemaPicker::registryChanged, this, &PayloadEdit::lookUpSubject);
@@ -262,7 +263,7 @@ void PayloadEdit::refresh() {
         verdict = bytes ? tr("%1 bytes").arg(bytes->size()) : tr("invalid hex");
         tone = bytes ? style::Tone::muted : style::Tone::bad;
     } else if (form() == Form::schema && isValid()) {
-        verdict = tr("%1 bytes").arg(encoded_.size());
+        verdict = QStringLiteral("✓"); // The subject needs the rest of the row.
         tone = style::Tone::ok;
     } else if (form() == Form::text && subjectExists_.value_or(false)) {
         verdict = tr("⚠ schema not used");
