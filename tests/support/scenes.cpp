@@ -488,7 +488,12 @@ std::vector<Scene> accountScenes() {
     return {
         {"approvals-blocked", home<untrusted>},
         {"dialog-approvals", [](Fixture& f) { run(f, untrusted(f), u"cluster.approvals"_s); }},
-        {"msk-endpoint", [](Fixture& f) { visit(f, u"msk"_s, "toggleEndpoint"); }},
+        {"msk-endpoint",
+         [](Fixture& f) {
+             f.openRunning().go(u"account"_s);
+             settle(f);
+             f.find<QAbstractButton>("toggleEndpoint")->click();
+         }},
         {"dialog-credentials", [](Fixture& f) { visit(f, u"identities"_s, "credentials"); }},
         {"msk", [](Fixture& f) { mskTab(f, u"summary"_s); }},
         {"msk-operations", [](Fixture& f) { mskTab(f, u"operations"_s); }},

@@ -62,9 +62,9 @@ private slots:
         ui::ClusterContext* cluster = launch();
         for (const QString& page : {u"cost"_s, u"identities"_s, u"msk"_s}) cluster->go(page);
         QCOMPARE(endpoint(), QString());
-        launch()->go(u"msk"_s); // the account's folder exists now
+        launch()->go(u"account"_s); // the account's folder exists now
         QCOMPARE(endpoint(), QString());
-        window_->findChild<QPushButton*>(u"toggleEndpoint"_s)->click();
+        window_->findChild<QAbstractButton*>(u"toggleEndpoint"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(window_->findChild<ui::CopyField*>(u"endpoint"_s)->isVisible(), timeoutMs);
         cluster = launch();
         QVERIFY(endpoint().startsWith(u"http://127.0.0.1:"_s));

@@ -81,6 +81,18 @@ private:
     QTimer pollTimer_;
 };
 
+/// Calls a List operation for all its pages, and passes the items of their member `list` to `done`.
+template <class Request, class Items>
+void listAllPages(AccountPage& page, Request request, aws::Member<Items> Request::Response::* list, auto done,
+                  Items items = {}) {
+    page.callAws(request, [=, &page](const typename Request::Response& response) mutable {
+        std::ranges::copy(*(response.*list), std::back_inserter(items));
+        if (response.next_token->empty()) return done(items);
+        request.next_token = response.next_token;
+        listAllPages(page, request, list, done, items);
+    });
+}
+
 /// Formats a member of a response for display. Null becomes a dash.
 QString valueText(const base::Json& value);
 QStringList qtList(const std::vector<std::string>& texts);

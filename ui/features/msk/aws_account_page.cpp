@@ -1,11 +1,14 @@
 #include "ui/features/msk/aws_account_page.h"
 
+#include "aws/types/kafka.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/empty_state.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QTabWidget>
 
 namespace ui {
 
@@ -14,7 +17,64 @@ using namespace Qt::StringLiterals;
 AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
     QVBoxLayout* column = beginPage(this, tr("AWS account"), {}, {});
     column->addWidget(&banner());
+    column->addWidget(buildEndpoint());
+    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters"),
+                              {{tr("Cluster")}, {tr("State")}, {tr("Type")}, {u"ARN"_s}},
+                              {170, 110, 120, -300}, this);
+    warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
+                              {{tr("Time")}, {tr("API call")}, {tr("Warning")}}, {100, 150, -300}, this);
+    warnings_->empty().set(u"check"_s, tr("No warnings"),
+                           tr("Parameters without effect and IDs that exist only on AWS are listed here."),
+                           {});
+    warnings_->empty().setCompact();
+    tabs_->setDocumentMode(true);
+    tabs_->addTab(clusters_, tr("Clusters"));
+    tabs_->addTab(buildSettings(), tr("Settings"));
+    tabs_->addTab(warnings_, tr("Warnings"));
+    showEndpoint({});
+}
+
+QWidget* AwsAccountPage::buildEndpoint() {
+    auto* card = new Card(tr("AWS endpoint"), this);
+    card->header()->addWidget(endpointSwitch_ = new QCheckBox(tr("Enable the AWS endpoint"), card));
+    endpointSwitch_->setObjectName(u"toggleEndpoint"_s);
+    connect(endpointSwitch_, &QCheckBox::clicked, this, [this](bool on) {
+        const auto failed = [this](const QString& why) {
+            banner().showMessage(Banner::Kind::bad, why);
+            poll();
+        };
+        cluster().account().setEndpointEnabled(on, this, [this](const auto&) { poll(); }, failed);
+    });
+    card->body()->addWidget(endpointState_ = new QLabel(card));
+    endpointState_->setWordWrap(true);
+    environment_ =
+        new CopyField(tr("environment variables for the AWS CLI and SDKs"), CopyField::Lines::many, card);
+    environment_->setObjectName(u"endpoint"_s);
+    environment_->setFixedHeight(6 * fontMetrics().lineSpacing());
+    card->body()->addWidget(environment_);
+    return card;
+}
+
+void AwsAccountPage::showEndpoint(const aws::riparium::Account& account) {
+    const QString url = qt(*account.endpoint);
+    endpointSwitch_->setChecked(!url.isEmpty());
+    endpointState_->setText(
+        url.isEmpty() ? tr("Serve the AWS API on loopback, now and at every later launch. Callers with "
+                           "account credentials can manage every cluster in this window.")
+                      : tr("Listening on %1. Set these variables for the AWS CLI and SDKs:").arg(url));
+    // boto3 reads AWS_DEFAULT_REGION, and the other SDKs read AWS_REGION.
+    QString variables =
+        u"export AWS_ENDPOINT_URL=%1\nexport AWS_DEFAULT_REGION=%2 AWS_REGION=%2"_s.arg(url, region());
+    if (*account.any_credentials) variables += u"\nexport AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any"_s;
+    if (variables != environment_->text()) environment_->setText(variables);
+    environment_->setVisible(!url.isEmpty());
+}
+
+QWidget* AwsAccountPage::buildSettings() {
+    auto* tab = new Card(this);
     auto* grid = new QGridLayout;
+    tab->body()->addLayout(grid);
     grid->setColumnStretch(1, 1);
     grid->setHorizontalSpacing(16);
     const auto add = [&](const QString& key, const QString& title, const QString& about) {
@@ -43,22 +103,28 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
         tr("Allow another storage increase without waiting six hours."));
     add(u"enforceVolumeSize"_s, tr("Enforce volume size"),
         tr("A broker with a full volume refuses writes until its storage grows."));
-    column->addLayout(grid);
-    column->addWidget(warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
-                                                {{tr("Time")}, {tr("API call")}, {tr("Warning")}},
-                                                {100, 150, -300}, this),
-                      1);
-    warnings_->empty().set(u"check"_s, tr("No warnings"),
-                           tr("Parameters without effect and IDs that exist only on AWS are listed here."),
-                           {});
-    warnings_->empty().setCompact();
+    grid->setRowStretch(grid->rowCount(), 1);
+    return tab;
 }
 
 void AwsAccountPage::refresh() {
     callAws(aws::riparium::GetAccount(), [this](const auto& response) { showAccount(response); });
+    using aws::kafka::ListClustersV2;
+    listAllPages(
+        *this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list, [this](const auto& clusters) {
+            std::vector<Line> lines;
+            for (const aws::kafka::Cluster& it : clusters) {
+                const QString id = qt(*it.cluster_arn);
+                lines.push_back(
+                    {id, {{qt(*it.cluster_name)}, {qt(*it.state)}, {qt(*it.cluster_type)}, {id, {}, id}}});
+            }
+            clusters_->set(std::move(lines));
+            tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
+        });
 }
 
 void AwsAccountPage::showAccount(const aws::riparium::Account& account) {
+    showEndpoint(account);
     const base::JsonObject settings = base::to_json(account);
     for (const auto& [key, box] : checkBoxes_) box->setChecked(base::flag_at(settings, key.toStdString()));
     std::vector<Line> lines;
@@ -67,6 +133,8 @@ void AwsAccountPage::showAccount(const aws::riparium::Account& account) {
         lines.push_back({u"%1 %2"_s.arg(*note.time).arg(text),
                          {timeCell(*note.time), {qt(*note.operation_)}, {text, {}, text}}});
     }
+    tabs_->setTabText(tabs_->indexOf(warnings_),
+                      tr("Warnings") + (lines.empty() ? QString() : u" %1"_s.arg(lines.size())));
     warnings_->set(std::move(lines));
 }
 

@@ -1,12 +1,16 @@
-// The AWS account page: the emulation settings that all clusters share, and the AWS-only IDs that were
-// substituted in API calls. UI thread.
+// The AWS account page: the endpoint, the account's clusters, the emulation settings that they share, and the
+// AWS-only IDs that were substituted in API calls. UI thread.
 #pragma once
 
 #include "ui/features/msk/account_page.h"
 
 class QCheckBox;
+class QLabel;
+class QTabWidget;
 
 namespace ui {
+
+class CopyField;
 
 class AwsAccountPage : public AccountPage {
     Q_OBJECT
@@ -14,10 +18,18 @@ public:
     explicit AwsAccountPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
+    QWidget* buildEndpoint();
+    QWidget* buildSettings();
+    void showEndpoint(const aws::riparium::Account& account);
     void refresh() override;
     void showAccount(const aws::riparium::Account& account);
 
     std::map<QString, QCheckBox*> checkBoxes_; ///< By the setting's name.
+    QCheckBox* endpointSwitch_ = nullptr;
+    QLabel* endpointState_ = nullptr;
+    CopyField* environment_ = nullptr;
+    QTabWidget* tabs_ = nullptr;
+    TableCard* clusters_ = nullptr;
     TableCard* warnings_ = nullptr;
 };
 

@@ -343,7 +343,7 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
     if (endpoint_.isEmpty()) {
         auto* note =
             new QLabel(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
-                          "the endpoint under Amazon MSK to use it with the AWS CLI."),
+                          "the endpoint under AWS account to use it with the AWS CLI."),
                        dialog);
         note->setWordWrap(true);
         style::setTone(note, style::Tone::muted);

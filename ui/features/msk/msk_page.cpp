@@ -74,17 +74,7 @@ QLabel* mutedLabel(const QString& text, QWidget* parent) {
 
 MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     : AccountPage(cluster, parent), tabs_(new QTabWidget(this)) {
-    environment_ =
-        new CopyField(tr("environment variables for the AWS CLI and SDKs"), CopyField::Lines::one, this);
-    environment_->setObjectName(u"endpoint"_s);
     QVBoxLayout* column = beginPage(this, u"Amazon MSK"_s, {}, {});
-    auto* head = static_cast<QHBoxLayout*>(column->itemAt(0)->layout());
-    head->addWidget(environment_, 100);
-    endpointOff_ =
-        mutedLabel(tr("The AWS endpoint is off. The AWS CLI and SDKs need it; this page does not."), this);
-    endpointOff_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    head->addWidget(endpointOff_, 100);
-    head->addWidget(toggleEndpoint_ = makeButton({}, "toggleEndpoint", this, [this] { toggleEndpoint(); }));
     column->addWidget(&banner());
     column->addWidget(tabs_, 1);
     tabs_->setDocumentMode(true);
@@ -98,7 +88,7 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     add(buildTags(), "tags", tr("Tags"));
     add(buildExport(), "export", tr("Export"));
     connect(tabs_, &QTabWidget::currentChanged, this, &AccountPage::poll);
-    showEndpoint();
+    command_->hide();
 }
 
 void MskPage::open(const QStringList& path) {
@@ -176,7 +166,7 @@ QWidget* MskPage::buildExport() {
 void MskPage::refresh() {
     callAws(aws::riparium::GetAccount(), [this](const auto& account) {
         endpoint_ = qt(*account.endpoint);
-        showEndpoint();
+        command_->setVisible(!endpoint_.isEmpty());
     });
     callAws(aws::kafka::ListClusterOperations{arn()},
             [this](const auto& response) { showOperations(response); });
@@ -188,28 +178,6 @@ void MskPage::refresh() {
             aws::kafka::GetBootstrapBrokers{arn()}, this, [this](const auto& brokers) { showFacts(brokers); },
             [this](const QString&) { showFacts({}); });
     });
-}
-
-void MskPage::showEndpoint() {
-    const bool on = !endpoint_.isEmpty();
-    QString line = u"export AWS_ENDPOINT_URL="_s + endpoint_;
-    // boto3 reads AWS_DEFAULT_REGION, and the other SDKs read AWS_REGION.
-    if (!region().isEmpty()) line += u" AWS_DEFAULT_REGION=%1 AWS_REGION=%1"_s.arg(region());
-    if (line != environment_->text()) environment_->setText(line);
-    environment_->setVisible(on);
-    command_->setVisible(on);
-    endpointOff_->setVisible(!on);
-    toggleEndpoint_->setText(on ? tr("Disable") : tr("Enable the AWS endpoint"));
-    toggleEndpoint_->setToolTip(
-        on ? tr("Close the AWS endpoint. Clusters keep running.")
-           : tr("Serve the AWS API on loopback, now and at every later launch. Callers "
-                "with account credentials can manage every cluster in this window."));
-}
-
-void MskPage::toggleEndpoint() {
-    cluster().account().setEndpointEnabled(
-        endpoint_.isEmpty(), this, [this](const auto&) { poll(); },
-        [this](const QString& why) { banner().showMessage(Banner::Kind::bad, why); });
 }
 
 void MskPage::showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers) {

@@ -27,8 +27,6 @@ private:
     QWidget* buildOperations();
     QWidget* buildTags();
     QWidget* buildExport();
-    void showEndpoint();
-    void toggleEndpoint();
     void showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers);
     void showCommand();
     void showOperations(const aws::kafka::ListClusterOperations::Response& response);
@@ -40,11 +38,11 @@ private:
     aws::kafka::Cluster clusterInfo_;
     std::map<QString, QString> commands_; ///< AWS CLI commands by summary row key.
     QTabWidget* tabs_;
-    CopyField *environment_, *command_, *exported_;
+    CopyField *command_, *exported_;
     TableCard *summaryTable_, *operations_, *tags_;
     ConfigurationsTab* configurations_;
-    QPushButton *removeTag_, *save_, *toggleEndpoint_;
-    QLabel *exportNote_, *endpointOff_;
+    QPushButton *removeTag_, *save_;
+    QLabel* exportNote_;
     Choice* exportFormat_;
 };
 

@@ -21,18 +21,6 @@ LineCell replicatorClusterCell(const ReplicatorDescription& replicator, const QS
     return {arn.section(u'/', 1, 1), {}, arn};
 }
 
-/// Calls a List operation for all its pages, and passes the items of their member `list` to `done`.
-template <class Request, class Items>
-void listAllPages(AccountPage& page, Request request, aws::Member<Items> Request::Response::* list, auto done,
-                  Items items = {}) {
-    page.callAws(request, [=, &page](const typename Request::Response& response) mutable {
-        std::ranges::copy(*(response.*list), std::back_inserter(items));
-        if (response.next_token->empty()) return done(items);
-        request.next_token = response.next_token;
-        listAllPages(page, request, list, done, items);
-    });
-}
-
 aws::monitoring::GetMetricStatistics messageLagQuery(const QString& replicatorName) {
     const qint64 now = QDateTime::currentSecsSinceEpoch() * 1000;
     return {.namespace_ = "AWS/Kafka",
