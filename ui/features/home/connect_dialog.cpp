@@ -22,6 +22,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QTabWidget>
 #include <QUrl>
 #include <QVBoxLayout>
@@ -80,15 +81,30 @@ api::RegistryAccess registryBeside(const QString& bootstrap, const api::ClusterR
     return registry;
 }
 
+QLabel* makeFieldCaption(const QString& text, QWidget* parent) {
+    auto* caption = new QLabel(text, parent);
+    caption->setWordWrap(true);
+    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
+    return caption;
+}
+
+QWidget* makeScrollable(QWidget* content) {
+    auto* area = new QScrollArea(content->parentWidget());
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidget(content);
+    for (QWidget* ground : {content, area->viewport()}) ground->setAutoFillBackground(false);
+    return area;
+}
+
 /// The field's parent widget also holds the caption.
 CopyField* addServiceUrl(QBoxLayout* row, const QString& title, const QString& what, QWidget* dialog) {
     auto* box = new QWidget(dialog);
-    auto* caption = new QLabel(title, box);
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
     auto* field = new CopyField(what, CopyField::Lines::one, box);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(caption);
+    column->addWidget(makeFieldCaption(title, box));
     column->addWidget(field);
     row->addWidget(box);
     return field;
@@ -96,12 +112,10 @@ CopyField* addServiceUrl(QBoxLayout* row, const QString& title, const QString& w
 
 QWidget* makeTab(const QString& note, CopyField* code, QWidget* parent) {
     auto* page = new QWidget(parent);
-    auto* words = new QLabel(note, page);
-    style::styleLabel(words, style::Text::caption, style::Tone::muted);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 12, 0, 0);
     column->setSpacing(8);
-    column->addWidget(words);
+    column->addWidget(makeFieldCaption(note, page));
     column->addWidget(code, 1);
     return page;
 }
@@ -113,47 +127,46 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, QWidget* parent) : Connect
 ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidget* parent)
     : QDialog(parent), cluster_(cluster) {
     setObjectName(u"connectDialog"_s);
-    setWindowTitle(tr("Client configuration for %1").arg(cluster.name()));
-    auto* title = new QLabel(windowTitle(), this);
-    style::styleLabel(title, style::Text::headline);
+    QVBoxLayout* column = beginDialog(this, tr("Client configuration for %1").arg(cluster.name()));
     descriptionLabel_ = new QLabel(this);
     descriptionLabel_->setWordWrap(true);
     style::setTone(descriptionLabel_, style::Tone::muted);
-    auto* caption = new QLabel(tr("Bootstrap servers"), this);
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
-    servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
+    auto* settings = new QWidget(this);
+    auto* fields = new QVBoxLayout(settings);
+    fields->setContentsMargins(0, 0, 4, 0);
+    fields->setSpacing(8);
+    fields->addWidget(descriptionLabel_);
+    fields->addWidget(buildIdentity(as));
+    servers_ = addServiceUrl(fields, tr("Bootstrap servers"), tr("bootstrap servers"), this);
     servers_->setObjectName(u"bootstrap"_s);
-    auto* services = new QHBoxLayout;
-    registryUrl_ = addServiceUrl(services, u"Schema Registry"_s, u"schema.registry.url"_s, this);
+    defaultPort_ = new QWidget(this); // The label also hides itself, so it needs a container.
+    (new QVBoxLayout(defaultPort_))->addWidget(makeDefaultPortLabel(cluster, this));
+    defaultPort_->layout()->setContentsMargins(0, 0, 0, 0);
+    fields->addWidget(defaultPort_);
+    registryUrl_ = addServiceUrl(fields, u"Schema Registry"_s, u"schema.registry.url"_s, this);
     for (const auto& [id, service] : serviceTexts())
         if (!service.urlTitle.isEmpty())
-            serviceUrls_[id] = addServiceUrl(services, service.urlTitle, service.urlName, this);
+            serviceUrls_[id] = addServiceUrl(fields, service.urlTitle, service.urlName, this);
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
     fromOutside_->setObjectName(u"fromOutside"_s);
     connect(fromOutside_, &QCheckBox::toggled, this, &ConnectDialog::refresh);
+    fields->addWidget(fromOutside_);
+    fields->addWidget(fromOutsideNote_ = makeFieldCaption({}, this));
+    fields->addStretch(1);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 20, 24, 16);
-    column->setSpacing(8);
-    column->addWidget(title);
+    auto* sides = new QHBoxLayout;
+    sides->setSpacing(16);
+    sides->addWidget(makeScrollable(settings), 2);
+    sides->addWidget(tabs_, 3);
     column->addWidget(buildListeners(as.listener));
-    column->addWidget(descriptionLabel_);
-    column->addSpacing(8);
-    column->addWidget(caption);
-    column->addWidget(servers_);
-    column->addWidget(makeDefaultPortLabel(cluster, this));
-    column->addLayout(services);
-    column->addWidget(fromOutside_);
-    column->addWidget(buildIdentity(as));
-    column->addSpacing(8);
     column->addWidget(buildCreateTopicRow());
-    column->addWidget(tabs_, 1);
+    column->addLayout(sides, 1);
     column->addWidget(buildActionRow());
-    resize(fontMetrics().averageCharWidth() * 120, fontMetrics().height() * 36);
+    resize(fontMetrics().averageCharWidth() * 132, fontMetrics().height() * 36);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &ConnectDialog::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ConnectDialog::refresh);
     chooseListener();
@@ -209,7 +222,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
     const auto line = [&](const QString& name, const QString& text, QWidget* in) {
         auto* edit = new QLineEdit(text, in);
         edit->setAccessibleName(name);
-        edit->setPlaceholderText(name);
+        in->layout()->addWidget(makeFieldCaption(name, in));
         in->layout()->addWidget(edit);
         connect(edit, &QLineEdit::textChanged, this, &ConnectDialog::showSnippets);
         connect(edit, &QLineEdit::textChanged, this, [this] { resultLabel_->clear(); });
@@ -217,8 +230,8 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
     };
     for (QWidget** part : {&login_, &certificateRow_}) {
         *part = new QWidget(whole);
-        auto* row = new QHBoxLayout(*part);
-        row->setContentsMargins(0, 0, 0, 0);
+        auto* lines = new QVBoxLayout(*part);
+        lines->setContentsMargins(0, 0, 0, 0);
     }
     user_ = line(tr("User"), as.user, login_);
     connect(user_, &QLineEdit::editingFinished, this, &ConnectDialog::loadMechanisms);
@@ -292,6 +305,7 @@ void ConnectDialog::chooseListener() {
             ? tr("Any Kafka client on this machine can connect in plaintext. One bootstrap server is enough; "
                  "list them all so that a client can start while a broker is down.")
             : tr("This listener requires %1.").arg(listenerRequirements(kind, certificate)));
+    defaultPort_->setVisible(kind == api::ListenerKind::plaintext);
     login_->setVisible(usesScramLogin(kind));
     certificateRow_->setVisible(kind == api::ListenerKind::tls &&
                                 certificate != api::ClientCertificate::none);
@@ -352,6 +366,7 @@ void ConnectDialog::refresh() {
     enableUnless(fromOutside_, reached ? QString()
                                        : tr("This listener is reachable only from this machine. Change that "
                                             "under Security, Listeners."));
+    fromOutsideNote_->setText(reached ? QString() : fromOutside_->toolTip());
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
     registryUrl_->parentWidget()->setVisible(!registryUrl_->text().isEmpty());

@@ -64,6 +64,8 @@ private:
     CopyField* registryUrl_ = nullptr;
     std::map<std::string, CopyField*> serviceUrls_; ///< By the ID of the service.
     QCheckBox* fromOutside_ = nullptr;
+    QLabel* fromOutsideNote_ = nullptr; ///< Why the option is disabled.
+    QWidget* defaultPort_ = nullptr;
     QWidget* login_ = nullptr;
     QLineEdit* user_ = nullptr;
     QLineEdit* password_ = nullptr;

@@ -15,10 +15,10 @@ struct ConnectSnippets {
 // include directive, which tools would otherwise take for one of this file's.
 constexpr auto kcat = R"(B=@B
 
-# what the cluster says of itself
+# list the brokers and topics
 kcat -b $B -L
 
-# produce: one record a line, key and value parted by a colon
+# produce: one key:value per line
 printf 'customer-42:{"total": 12.50}\n' | kcat -b $B -t @T -P -K:
 
 # consume from the beginning, then exit at the end
