@@ -1965,6 +1965,50 @@ Bảng cho biết những việc còn lại.</translation>
         <source>A broker with a full volume refuses writes until its storage grows.</source>
         <translation>Broker có ổ đĩa đầy từ chối ghi cho đến khi được tăng dung lượng.</translation>
     </message>
+    <message>
+        <source>Clusters</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
+    </message>
+    <message>
+        <source>AWS endpoint</source>
+        <translation>Endpoint AWS</translation>
+    </message>
+    <message>
+        <source>Enable the AWS endpoint</source>
+        <translation>Bật AWS endpoint</translation>
+    </message>
+    <message>
+        <source>environment variables for the AWS CLI and SDKs</source>
+        <translation>biến môi trường cho AWS CLI và SDK</translation>
+    </message>
+    <message>
+        <source>Serve the AWS API on loopback, now and at every later launch. Callers with account credentials can manage every cluster in this window.</source>
+        <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cụm trong cửa sổ này.</translation>
+    </message>
+    <message>
+        <source>Listening on %1. Set these variables for the AWS CLI and SDKs:</source>
+        <translation>Đang lắng nghe tại %1. Hãy đặt các biến này cho AWS CLI và SDK:</translation>
+    </message>
+    <message>
+        <source>Clusters in %1</source>
+        <translation>Các cụm ở %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::AzCanvas</name>
@@ -8775,10 +8819,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Sao chép và đóng</translation>
     </message>
     <message>
-        <source>The AWS endpoint is off, so this profile works for Kafka clients only. Enable the endpoint under Amazon MSK to use it with the AWS CLI.</source>
-        <translation>AWS endpoint đang tắt, nên profile này chỉ dùng được cho client Kafka. Hãy bật endpoint trong Amazon MSK để dùng với AWS CLI.</translation>
-    </message>
-    <message>
         <source>IAM</source>
         <translation>IAM</translation>
     </message>
@@ -8861,6 +8901,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Policies apply to these identities. Unknown access keys from your own operating-system user act as the root, unless you turn that off under AWS account.</source>
         <translation>Các policy áp dụng cho những danh tính này. Access key lạ từ chính người dùng hệ điều hành của bạn được coi là root, trừ khi bạn tắt điều đó trong Tài khoản AWS.</translation>
+    </message>
+    <message>
+        <source>The AWS endpoint is off, so this profile works for Kafka clients only. Enable the endpoint under AWS account to use it with the AWS CLI.</source>
+        <translation>AWS endpoint đang tắt, nên profile này chỉ dùng được cho client Kafka. Hãy bật endpoint trong Tài khoản AWS để dùng với AWS CLI.</translation>
     </message>
 </context>
 <context>
@@ -11136,26 +11180,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Hoàn tác</translation>
     </message>
     <message>
-        <source>The AWS endpoint is off. The AWS CLI and SDKs need it; this page does not.</source>
-        <translation>AWS endpoint đang tắt. AWS CLI và các SDK cần nó; trang này thì không.</translation>
-    </message>
-    <message>
-        <source>Disable</source>
-        <translation>Tắt</translation>
-    </message>
-    <message>
-        <source>Enable the AWS endpoint</source>
-        <translation>Bật AWS endpoint</translation>
-    </message>
-    <message>
-        <source>Close the AWS endpoint. Clusters keep running.</source>
-        <translation>Đóng AWS endpoint. Các cụm vẫn tiếp tục chạy.</translation>
-    </message>
-    <message>
-        <source>Serve the AWS API on loopback, now and at every later launch. Callers with account credentials can manage every cluster in this window.</source>
-        <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cụm trong cửa sổ này.</translation>
-    </message>
-    <message>
         <source>State reason</source>
         <translation>Lý do trạng thái</translation>
     </message>
@@ -11174,10 +11198,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>KMS key</source>
         <translation>Khóa KMS</translation>
-    </message>
-    <message>
-        <source>environment variables for the AWS CLI and SDKs</source>
-        <translation>biến môi trường cho AWS CLI và SDK</translation>
     </message>
     <message>
         <source>API call</source>
