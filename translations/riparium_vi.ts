@@ -12510,6 +12510,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>⚠ schema not used</source>
         <translation>⚠ bỏ qua schema</translation>
     </message>
+    <message>
+        <source>Choose Text to send without a schema. The registry failed: %1</source>
+        <translation>Chọn Văn bản để gửi không dùng schema. Registry gặp lỗi: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PipelineDetail</name>

@@ -81,25 +81,34 @@ private slots:
         context.session->next.cluster = row;
         context.drain();
         ui::PayloadEdit edit(context.cluster->bridge(), u"Value"_s, 2);
-        const auto formFor = [&](const QString& subject, std::size_t versions) {
+        const api::SchemaResponse found{{.id = 7}, source};
+        const api::Failed absent(base::Error(base::ErrorCategory::not_found, "No such subject."));
+        const auto formFor = [&](const QString& subject, const auto& response) {
             edit.setSubject(subject);
-            api::SubjectResponse response;
-            response.versions.resize(versions);
-            context.answer(context.sent<api::DescribeSubject>().back().first, response);
+            context.answer(context.sent<api::GetSchema>().back().first, response);
             return edit.form();
         };
         edit.setSubject(u"orders-value"_s);
         QVERIFY(!edit.isValid()); // Nothing is sent before the format is known.
-        QCOMPARE(formFor(u"orders-value"_s, 1), Form::schema);
-        QCOMPARE(formFor(u"plain-value"_s, 0), Form::text);
-        QCOMPARE(formFor(u"orders-value"_s, 1), Form::schema);
+        QCOMPARE(formFor(u"orders-value"_s, found), Form::schema);
+        QCOMPARE(formFor(u"plain-value"_s, absent), Form::text);
+        QCOMPARE(formFor(u"orders-value"_s, found), Form::schema);
         edit.setForm(Form::text);
-        QCOMPARE(formFor(u"payments-value"_s, 1), Form::schema);
-        QCOMPARE(formFor(u"orders-value"_s, 1), Form::text);
+        QCOMPARE(formFor(u"payments-value"_s, found), Form::schema);
+        QCOMPARE(formFor(u"orders-value"_s, found), Form::text);
         edit.setForm(Form::null);
-        QCOMPARE(formFor(u"payments-value"_s, 1), Form::null);
+        QCOMPARE(formFor(u"payments-value"_s, found), Form::null);
         edit.field()->insertPlainText(u"{"_s);
         QCOMPARE(edit.form(), Form::schema);
+
+        edit.schemaPicker().choose({u"com.example.Payment"_s, 2});
+        formFor(u"other-value"_s,
+                api::Failed(base::Error(base::ErrorCategory::network, "Connection refused.")));
+        QVERIFY(edit.schemaProblem().endsWith(u"Connection refused."));
+        edit.setPayload(std::vector<base::Byte>{'x'}); // A resent record keeps its bytes in any topic.
+        QVERIFY(edit.isValid());
+        QCOMPARE(formFor(u"payments-value"_s, found), Form::text);
+        QCOMPARE(edit.schemaPicker().choice().version, 2);
     }
     void the_editor_validates_at_the_field_and_encodes() {
         rig::Context context;

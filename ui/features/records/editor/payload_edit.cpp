@@ -67,6 +67,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
     column->addWidget(field_, 1);
     buildSchemaRows(bridge, title);
     connect(field_, &QPlainTextEdit::textChanged, this, [this] {
+        if (field_->document()->isEmpty()) isVerbatim_ = false;
         // Typing into a null field switches it to text.
         if (form() == Form::null && !field_->document()->isEmpty()) {
             textBeforeNull_.clear();
@@ -75,8 +76,13 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
         refresh();
     });
     connect(encodingBox_, &QComboBox::currentIndexChanged, this, [this] {
-        if (form() == Form::text || form() == Form::schema) chosenForms_[subject_] = form();
+        recordChosenForm();
         onFormSelected();
+    });
+    // Selecting the proposed form again is also a choice.
+    connect(encodingBox_, &QComboBox::activated, this, [this] {
+        recordChosenForm();
+        refresh();
     });
     refresh();
 }
@@ -91,36 +97,59 @@ void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
     connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
     connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
     connect(picker_, &SchemaPicker::registryChanged, this, &PayloadEdit::lookUpSubject);
+    lookupRetry_.setInterval(SchemaPicker::retryIntervalMs);
+    connect(&lookupRetry_, &QTimer::timeout, this, [this] {
+        if (isVisible()) lookUpSubject();
+    });
 }
 
 void PayloadEdit::setSubject(const QString& subject) {
-    if (std::exchange(subject_, subject) == subject) return;
-    picker_->choose({subject});
+    if (subject_ == subject) return;
+    chosenSchemas_[std::exchange(subject_, subject)] = picker_->choice();
     subjectExists_.reset();
+    lookupProblem_ = SchemaPicker::tr("Loading the schema…");
+    picker_->choose(chosenSchemas_.try_emplace(subject, SchemaPicker::Choice{subject}).first->second);
     lookUpSubject();
 }
 
 void PayloadEdit::lookUpSubject() {
-    const auto apply = [this](std::optional<bool> exists) {
-        subjectExists_ = exists;
-        proposeForm(form() == Form::text || form() == Form::schema ? textForm() : form());
-    };
     using Registry = api::SchemaRegistryRow;
+    lookupRetry_.stop();
     if (subject_.isEmpty() || bridge_.cluster().features.get<Registry>().kind == Registry::Kind::none)
-        return apply(false);
-    apply(subjectExists_);
-    bridge_.submit(
-        api::DescribeSubject{subject_.toStdString()}, this,
-        [this, apply, subject = subject_](const api::ResponseBody& response) {
-            if (subject != subject_) return;
-            const auto* found = response.get_if<api::SubjectResponse>();
-            // An outage of the registry must not turn off the schema.
-            if (!found) return apply(subjectExists_.value_or(false));
-            apply(std::ranges::any_of(found->versions, [](const auto& version) { return !version.deleted; }));
-        });
+        subjectExists_ = subjectExists_.value_or(false);
+    else
+        bridge_.submit(api::GetSchema{.subject = subject_.toStdString(), .version = serde::latest_version},
+                       this, [this, subject = subject_](const api::ResponseBody& response) {
+                           if (subject == subject_) onLookup(response);
+                       });
+    followSubject();
+}
+
+void PayloadEdit::onLookup(const api::ResponseBody& response) {
+    const auto* failed = response.get_if<api::Failed>();
+    // Glue rejects a name that no schema can have.
+    if (!failed || failed->is(base::ErrorCategory::not_found) ||
+        failed->is(base::ErrorCategory::invalid_argument)) {
+        subjectExists_ = !failed;
+    } else {
+        lookupProblem_ =
+            tr("Choose Text to send without a schema. The registry failed: %1").arg(qt(failed->detail));
+        lookupRetry_.start();
+    }
+    followSubject();
+}
+
+void PayloadEdit::followSubject() {
+    proposeForm(form() == Form::text || form() == Form::schema ? textForm() : form());
+}
+
+void PayloadEdit::recordChosenForm() {
+    isVerbatim_ = false;
+    if (form() == Form::text || form() == Form::schema) chosenForms_[subject_] = form();
 }
 
 PayloadEdit::Form PayloadEdit::textForm() const {
+    if (isVerbatim_) return Form::text;
     if (const auto chosen = chosenForms_.find(subject_); chosen != chosenForms_.end()) return chosen->second;
     return subjectExists_.value_or(false) ? Form::schema : Form::text;
 }
@@ -135,8 +164,8 @@ void PayloadEdit::encode() {
     encoded_.clear();
     field_->setExtraSelections({});
     schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
-    if (form() == Form::text && !subjectExists_ && !chosenForms_.contains(subject_))
-        schemaProblem_ = SchemaPicker::tr("Loading the schema…");
+    if (form() == Form::text && !subjectExists_ && !isVerbatim_ && !chosenForms_.contains(subject_))
+        schemaProblem_ = lookupProblem_;
     if (form() != Form::schema || !picker_->encoder()) return;
     auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
     if (result) {
@@ -205,26 +234,29 @@ void PayloadEdit::setPayload(const Payload& payload) {
     const QByteArray bytes(reinterpret_cast<const char*>(payload->data()),
                            static_cast<qsizetype>(payload->size()));
     if (isText(*payload)) {
-        chosenForms_[subject_] = Form::text; // The record is sent as it was.
-        setForm(Form::text);
+        proposeForm(Form::text);
         field_->setPlainText(QString::fromUtf8(bytes));
         // The editor would alter line endings, non-breaking spaces and BOMs, so show such data as hex.
-        if (field_->toPlainText().toUtf8() == bytes) return;
+        isVerbatim_ = field_->toPlainText().toUtf8() == bytes;
+        if (isVerbatim_) return refresh();
     }
     setForm(Form::hex);
     field_->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
 }
 
 PayloadEdit::Draft PayloadEdit::draft() const {
-    return {form(), form() == Form::null ? textBeforeNull_ : field_->toPlainText(), picker_->choice()};
+    return {form(), form() == Form::null ? textBeforeNull_ : field_->toPlainText(), picker_->choice(),
+            chosenForms_, isVerbatim_};
 }
 
 void PayloadEdit::restore(const Draft& draft) {
     proposeForm(Form::text);
-    if (draft.form == Form::text && !draft.text.isEmpty()) chosenForms_[subject_] = Form::text;
     field_->setPlainText(draft.text);
     picker_->choose(draft.schema);
     setForm(draft.form);
+    chosenForms_ = draft.chosenForms;
+    isVerbatim_ = draft.isVerbatim;
+    refresh();
 }
 
 bool PayloadEdit::isValid() const {

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "ui/features/records/editor/schema_picker.h"
 
+#include <QTimer>
 #include <QWidget>
 #include <map>
 #include <optional>
@@ -39,6 +40,8 @@ public:
         Form form = Form::text;
         QString text;
         SchemaPicker::Choice schema;
+        std::map<QString, Form> chosenForms;
+        bool isVerbatim = false;
     };
     Draft draft() const;
     void restore(const Draft& draft);
@@ -58,6 +61,9 @@ protected:
 private:
     void onFormSelected();
     void lookUpSubject();
+    void onLookup(const api::ResponseBody& response);
+    void followSubject();
+    void recordChosenForm();
     /// Form::text or Form::schema, for the current subject.
     Form textForm() const;
     /// Changes the form without recording it as a choice.
@@ -69,8 +75,12 @@ private:
 
     SessionBridge& bridge_;
     QString subject_;
-    std::optional<bool> subjectExists_ = false; ///< Nullopt during the first lookup.
+    std::optional<bool> subjectExists_ = false; ///< Nullopt until the registry has answered.
     std::map<QString, Form> chosenForms_;       ///< Form::text or Form::schema, by subject.
+    std::map<QString, SchemaPicker::Choice> chosenSchemas_;
+    bool isVerbatim_ = false; ///< The text is that of an existing record, so it is not encoded.
+    QString lookupProblem_;   ///< Why `subjectExists_` is not known.
+    QTimer lookupRetry_;
     QComboBox* encodingBox_;
     QLabel* validationLabel_;
     QPlainTextEdit* field_;

@@ -32,6 +32,7 @@ void fillSubjects(SessionBridge& bridge, QComboBox* box) {
         box->addItems(names);
         box->setCurrentIndex(box->findText(text));
         box->setEditText(text);
+        if (!box->hasFocus()) box->lineEdit()->setCursorPosition(0);
     });
 }
 
@@ -80,6 +81,8 @@ void SchemaPicker::choose(Choice choice) {
     ++generation_;
     if (const QSignalBlocker quiet(subject_); subject_->currentText() != choice_.subject)
         subject_->setEditText(choice_.subject);
+    subject_->setToolTip(choice_.subject);
+    if (!subject_->hasFocus()) subject_->lineEdit()->setCursorPosition(0);
     version_->setText(u"v…"_s);
     setResult({}, choice_.subject.isEmpty() ? tr("Choose a subject first.") : tr("Loading the schema…"));
     loadTimer_->start();
@@ -97,7 +100,13 @@ void SchemaPicker::load() {
     const api::GetSchema command{.subject = choice_.subject.toStdString(), .version = choice_.version};
     bridge_.submit(command, this, [this, mine = ++generation_](const api::ResponseBody& response) {
         if (mine != generation_) return;
-        if (const auto* failed = response.get_if<api::Failed>()) setResult({}, qt(failed->detail));
+        if (const auto* failed = response.get_if<api::Failed>()) {
+            setResult({}, qt(failed->detail));
+            if (!failed->is(base::ErrorCategory::not_found))
+                QTimer::singleShot(retryIntervalMs, this, [this, mine] {
+                    if (mine == generation_) load();
+                });
+        }
         if (const auto* found = response.get_if<api::SchemaResponse>()) onSchema(*found);
     });
 }

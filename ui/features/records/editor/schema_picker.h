@@ -20,6 +20,9 @@ void fillSubjects(SessionBridge& bridge, QComboBox* box);
 class SchemaPicker : public QWidget {
     Q_OBJECT
 public:
+    /// The delay before a failed request to the registry is repeated.
+    static constexpr int retryIntervalMs = 3000;
+
     struct Choice {
         QString subject;
         int version = serde::latest_version;
