@@ -4123,8 +4123,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cấu hình máy khách cho %1</translation>
     </message>
     <message>
-        <source>Password (used only in the configuration below)</source>
-        <translation>Mật khẩu (chỉ dùng trong cấu hình bên dưới)</translation>
+        <source>Password (used only in this configuration)</source>
+        <translation>Mật khẩu (chỉ dùng trong cấu hình này)</translation>
     </message>
     <message>
         <source>Test</source>

@@ -128,6 +128,8 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     : QDialog(parent), cluster_(cluster) {
     setObjectName(u"connectDialog"_s);
     QVBoxLayout* column = beginDialog(this, tr("Client configuration for %1").arg(cluster.name()));
+    column->addWidget(buildListeners(as.listener));
+    column->addWidget(buildCreateTopicRow());
     descriptionLabel_ = new QLabel(this);
     descriptionLabel_->setWordWrap(true);
     style::setTone(descriptionLabel_, style::Tone::muted);
@@ -160,10 +162,8 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
 
     auto* sides = new QHBoxLayout;
     sides->setSpacing(16);
-    sides->addWidget(makeScrollable(settings), 2);
-    sides->addWidget(tabs_, 3);
-    column->addWidget(buildListeners(as.listener));
-    column->addWidget(buildCreateTopicRow());
+    sides->addWidget(makeScrollable(settings), 1);
+    sides->addWidget(tabs_, 2);
     column->addLayout(sides, 1);
     column->addWidget(buildActionRow());
     resize(fontMetrics().averageCharWidth() * 132, fontMetrics().height() * 36);
@@ -235,7 +235,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
     }
     user_ = line(tr("User"), as.user, login_);
     connect(user_, &QLineEdit::editingFinished, this, &ConnectDialog::loadMechanisms);
-    password_ = line(tr("Password (used only in the configuration below)"), as.password, login_);
+    password_ = line(tr("Password (used only in this configuration)"), as.password, login_);
     certificate_ = line(tr("File with the client's certificate and key (PEM)"), {}, certificateRow_);
     auto* choose = new QPushButton(tr("Choose…"), certificateRow_);
     choose->setAutoDefault(false);
