@@ -253,9 +253,8 @@ void MainWindow::onLocationChanged(const Location& to) {
     Page* page = pages_->show(to, cluster);
     const PaneInfo* pane = registry_.pane(to.page);
     if (!page || !pane) return;
-    QStringList crumbs;
-    if (const PaneInfo* parent = registry_.pane(pane->parent)) crumbs << parent->title;
-    if (pane->area != PaneArea::child_page) crumbs << pane->title;
+    QStringList crumbs{pane->area == PaneArea::child_page ? registry_.pane(pane->parent)->title
+                                                          : pane->title};
     crumbs << page->crumbs(to.path);
     const bool ofCluster = cluster && !pane->perApplication && pane->section != PaneSection::account;
     topBar_->setBreadcrumb(ofCluster ? cluster : nullptr, ofCluster ? cluster->name() : pane->title,
