@@ -78,6 +78,7 @@ private slots:
         rig::Context context;
         api::ClusterRow row = context.cluster->bridge().cluster();
         row.features.edit<api::SchemaRegistryRow>().kind = api::SchemaRegistryRow::Kind::confluent;
+        row.capabilities.local_cluster = false;
         context.session->next.cluster = row;
         context.drain();
         ui::PayloadEdit edit(context.cluster->bridge(), u"Value"_s, 2);
@@ -109,6 +110,11 @@ private slots:
         QVERIFY(edit.isValid());
         QCOMPARE(formFor(u"payments-value"_s, found), Form::text);
         QCOMPARE(edit.schemaPicker().choice().version, 2);
+
+        formFor(u"plain-value"_s, absent); // An external registry is asked again.
+        edit.show();
+        const auto lookups = context.sent<api::GetSchema>().size();
+        QTRY_VERIFY_WITH_TIMEOUT(context.sent<api::GetSchema>().size() > lookups, 30'000);
     }
     void the_editor_validates_at_the_field_and_encodes() {
         rig::Context context;

@@ -131,6 +131,8 @@ void PayloadEdit::onLookup(const api::ResponseBody& response) {
     if (!failed || failed->is(base::ErrorCategory::not_found) ||
         failed->is(base::ErrorCategory::invalid_argument)) {
         subjectExists_ = !failed;
+        // Only a local registry reports its changes.
+        if (failed && !bridge_.cluster().capabilities.local_cluster) lookupRetry_.start();
     } else {
         lookupProblem_ =
             tr("Choose Text to send without a schema. The registry failed: %1").arg(qt(failed->detail));
