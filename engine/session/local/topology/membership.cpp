@@ -330,10 +330,10 @@ void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     node->set_being_removed(true);
     const bool was_running = node->state() != NodeHost::State::down;
-    const auto abort_unless_drained = [this, request_id, broker, node, was_running] {
+    const auto abort_unless_drained = [this, request_id, broker, node, was_running](const char* note) {
         const auto drained = check_drained(broker);
         if (drained) return false;
-        finish_removal(request_id, drained);
+        finish_removal(request_id, Error(drained.error(), drained.error().detail + note));
         if (was_running) cluster_.nodes.start(*node, [](const Result<>&) {});
         return true;
     };
@@ -341,14 +341,14 @@ void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
         if (cluster_.waits.closed())
             return finish_removal(request_id, cluster_stopped()); // The admin client is disconnected.
         // Until it stopped, the broker could get a new partition and acknowledge its records.
-        if (abort_unless_drained()) return;
+        if (abort_unless_drained("")) return;
         const auto operation = [broker](client::ClusterClient& client) {
             return client.unregister_broker(broker);
         };
         cluster_.admin.execute(operation, [=, this](const Result<>& result) {
             if (!result) return finish_removal(request_id, result);
             // Until it was unregistered, it could be chosen as a follower.
-            if (!abort_unless_drained()) remove_broker_state(request_id, broker);
+            if (!abort_unless_drained(" If you keep it, set its dynamic configs again: they were deleted.")) remove_broker_state(request_id, broker);
         });
     });
 }
