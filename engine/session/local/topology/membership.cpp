@@ -348,7 +348,8 @@ void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
         cluster_.admin.execute(operation, [=, this](const Result<>& result) {
             if (!result) return finish_removal(request_id, result);
             // Until it was unregistered, it could be chosen as a follower.
-            if (!abort_unless_drained(" If you keep it, set its dynamic configs again: they were deleted.")) remove_broker_state(request_id, broker);
+            if (!abort_unless_drained(" If you keep it, set its dynamic configs again: they were deleted."))
+                remove_broker_state(request_id, broker);
         });
     });
 }
