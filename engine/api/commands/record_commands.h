@@ -1,6 +1,7 @@
 #pragma once
 // Commands that produce and read records, and their responses. Values only; any thread.
 
+#include "api/analysis/topic_statistics.h"
 #include "api/commands/command.h"
 #include "api/rows/compression.h"
 #include "base/bytes.h"
@@ -101,7 +102,13 @@ struct CountByTime {
     std::vector<std::int32_t> partitions; ///< Empty means all partitions.
     std::int32_t parts = 60;              ///< The number of buckets.
 };
-/// Cancels a scan or a repeating ProduceRecord.
+/// Reads a topic from its start to its current end, with bounded memory. Response: AnalysisResponse, repeated
+/// until `finished` is set.
+struct AnalyzeTopic {
+    std::string topic;
+    bool resolve_schemas = false; ///< Look up the schemas that are needed to decode the keys.
+};
+/// Cancels a scan, an analysis or a repeating ProduceRecord.
 struct CancelScan {
     RequestId scan = 0;
 };
@@ -170,12 +177,24 @@ struct TimesResponse {
     std::vector<std::int64_t> counts; ///< Records per bucket; empty if there are no records.
 };
 
-using RecordCommands =
-    base::TypeList<ProduceRecord, ProduceRecords, ScanRecords, CountByTime, CancelScan, PauseScan>;
+struct AnalysisResponse {
+    TopicStatistics statistics; ///< Of the records read so far, without aborted and control records.
+    std::int64_t aborted = 0;   ///< The records of aborted transactions.
+    std::int64_t pending = 0;   ///< The records in `statistics` that are past the last stable offset.
+    /// The progress. Compaction and transaction markers leave offsets without records.
+    std::int64_t offsets_read = 0, offsets_total = 0;
+    bool finished = false;
+    bool cancelled = false;
+    std::optional<Failed> failure;                                     ///< Only set if `finished`.
+    std::vector<std::shared_ptr<const serde::ResolvedSchema>> schemas; ///< As in RecordsResponse.
+};
+
+using RecordCommands = base::TypeList<ProduceRecord, ProduceRecords, ScanRecords, CountByTime, AnalyzeTopic,
+                                      CancelScan, PauseScan>;
 template <base::ListedIn<RecordCommands> T>
 inline constexpr bool is_command<T> = true;
 
-using RecordResponses = base::TypeList<ProduceResponse, RecordsResponse, TimesResponse>;
+using RecordResponses = base::TypeList<ProduceResponse, RecordsResponse, TimesResponse, AnalysisResponse>;
 template <base::ListedIn<RecordResponses> T>
 inline constexpr bool is_response<T> = true;
 
@@ -183,6 +202,7 @@ inline constexpr bool is_response<T> = true;
 inline bool is_last(const ResponseBody& what) {
     if (const auto* produced = what.get_if<ProduceResponse>())
         return produced->failure || produced->done >= produced->repeat;
+    if (const auto* analysis = what.get_if<AnalysisResponse>()) return analysis->finished;
     const auto* records = what.get_if<RecordsResponse>();
     return !records || records->finished;
 }

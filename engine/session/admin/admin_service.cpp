@@ -195,6 +195,8 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
     add_handler<api::ProduceRecords>(router, produce_records);
     add_handler<api::ScanRecords>(
         router, std::bind_front(scan_records, router::SchemaFetcher{schema_commands_, responder_}));
+    add_handler<api::AnalyzeTopic>(
+        router, std::bind_front(analyze_topic, router::SchemaFetcher{schema_commands_, responder_}));
     add_handler<api::CancelScan>(router, cancel_scan);
     add_handler<api::PauseScan>(router, pause_scan);
     add_query<api::CountByTime>(router, count_records_by_time);

@@ -1,5 +1,6 @@
 #include "session/admin/record_admin.h"
 
+#include "api/analysis/topic_analyzer.h"
 #include "api/commands/schema_conversions.h"
 #include "kafka/client/scan/record_times.h"
 #include "kafka/client/scan/schema_resolver.h"
@@ -169,6 +170,65 @@ client::ScanQuery to_client(const api::ScanRecords& command) {
     return query;
 }
 
+std::shared_ptr<client::SchemaResolver> schema_resolver(const router::SchemaFetcher& fetcher,
+                                                        const ConnectionPtr& connection) {
+    const auto fetch = [fetcher, weak = std::weak_ptr(connection)](const serde::SchemaId& id,
+                                                                   const auto& done) {
+        if (const auto state = weak.lock(); !state || state->closed)
+            return done(api::to_lookup(id, connection_closed()));
+        fetcher.fetch({.id = id}, [id, done](const auto& response) { done(api::to_lookup(id, response)); });
+    };
+    return std::make_shared<client::SchemaResolver>(fetch);
+}
+
+/// Sends one response for each page of the scan. The last page finishes the request.
+void start_scan(const ConnectionPtr& connection, api::RequestId request_id, client::ScanQuery query,
+                const std::function<api::ResponseBody(client::ScanPage&)>& to_response) {
+    const auto on_page = [weak = std::weak_ptr(connection), request_id, to_response](client::ScanPage page) {
+        const auto state = weak.lock();
+        if (!state || !state->unfinished.contains(request_id)) return;
+        if (!page.finished) return state->responder.respond(request_id, to_response(page));
+        state->scans.erase(request_id);
+        state->finish(request_id, to_response(page));
+    };
+    connection->scans[request_id] = client::Scan::start(connection->client, std::move(query), on_page);
+}
+
+/// The state of one AnalyzeTopic.
+struct Analysis {
+    api::TopicAnalyzer analyzer;
+    std::int64_t aborted = 0, pending = 0;
+    std::shared_ptr<client::SchemaResolver> schemas;
+
+    void add(const client::ScanRecord& record) {
+        using Status = client::ScanRecord::TransactionStatus;
+        if (record.transaction_status == Status::aborted) {
+            ++aborted;
+            return;
+        }
+        if (record.transaction_status == Status::pending) ++pending;
+        const auto bytes = [](const std::optional<base::Buffer>& part) {
+            return part ? std::optional(part->bytes()) : std::nullopt;
+        };
+        analyzer.add(record.partition, bytes(record.key), bytes(record.value));
+    }
+
+    api::AnalysisResponse response(const client::ScanPage& page) {
+        for (const client::ScanCursor& end : page.ends) analyzer.add_partition(end.partition);
+        api::AnalysisResponse result;
+        result.statistics = analyzer.statistics();
+        result.aborted = aborted;
+        result.pending = pending;
+        result.offsets_read = page.total - page.offsets_left;
+        result.offsets_total = page.total;
+        result.finished = page.finished;
+        result.cancelled = page.cancelled;
+        if (page.failure) result.failure = api::Failed{*page.failure};
+        if (schemas) result.schemas = schemas->take_new();
+        return result;
+    }
+};
+
 } // namespace
 
 void produce_record(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecord command) {
@@ -182,23 +242,24 @@ void produce_records(const ConnectionPtr& connection, api::RequestId request_id,
 
 void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
                   api::RequestId request_id, const api::ScanRecords& command) {
-    const auto fetch = [fetcher, weak = std::weak_ptr(connection)](const serde::SchemaId& id,
-                                                                   const auto& done) {
-        if (const auto state = weak.lock(); !state || state->closed)
-            return done(api::to_lookup(id, connection_closed()));
-        fetcher.fetch({.id = id}, [id, done](const auto& response) { done(api::to_lookup(id, response)); });
-    };
     client::ScanQuery query = to_client(command);
-    if (command.resolve_schemas) query.schemas = std::make_shared<client::SchemaResolver>(fetch);
-    const auto on_page = [weak = std::weak_ptr(connection), request_id,
-                          schemas = query.schemas](client::ScanPage page) {
-        const auto state = weak.lock();
-        if (!state || !state->unfinished.contains(request_id)) return;
-        if (!page.finished) return state->responder.respond(request_id, to_api(page, schemas.get()));
-        state->scans.erase(request_id);
-        state->finish(request_id, to_api(page, schemas.get()));
-    };
-    connection->scans[request_id] = client::Scan::start(connection->client, std::move(query), on_page);
+    if (command.resolve_schemas) query.schemas = schema_resolver(fetcher, connection);
+    start_scan(connection, request_id, query,
+               [schemas = query.schemas](client::ScanPage& page) { return to_api(page, schemas.get()); });
+}
+
+void analyze_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
+                   api::RequestId request_id, const api::AnalyzeTopic& command) {
+    const auto analysis = std::make_shared<Analysis>();
+    if (command.resolve_schemas) analysis->schemas = schema_resolver(fetcher, connection);
+    client::ScanQuery query;
+    query.topic = command.topic;
+    query.start = client::ScanQuery::Start::oldest;
+    query.schemas = analysis->schemas;
+    query.mark_aborted = true;
+    query.pace = std::chrono::milliseconds(250);
+    query.on_record = std::bind_front(&Analysis::add, analysis);
+    start_scan(connection, request_id, std::move(query), std::bind_front(&Analysis::response, analysis));
 }
 
 void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::CancelScan& command) {

@@ -12,6 +12,8 @@ void produce_record(const ConnectionPtr& connection, api::RequestId request_id, 
 void produce_records(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecords command);
 void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
                   api::RequestId request_id, const api::ScanRecords& command);
+void analyze_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
+                   api::RequestId request_id, const api::AnalyzeTopic& command);
 void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::CancelScan& command);
 void pause_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::PauseScan& command);
 

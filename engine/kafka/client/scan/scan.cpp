@@ -98,6 +98,14 @@ void Scan::State::finish(const base::Result<>& result) {
     emit_page_if_due();
 }
 
+std::int64_t Scan::State::unread_offsets() const {
+    std::int64_t unread = readers.empty() ? total : 0;
+    for (const ReaderPtr& reader : readers)
+        for (const ScanPosition& position : reader->positions)
+            unread += std::max<std::int64_t>(0, position.end - position.next);
+    return unread;
+}
+
 void Scan::State::emit_page_if_due() {
     if (is_finished || (paused && !cancelled)) return;
     const bool has_progress = !ready.empty() || scanned != shown_scanned || read_to_end;
@@ -117,6 +125,7 @@ void Scan::State::emit_page_if_due() {
     page.scanned = shown_scanned = scanned;
     page.matched = matched;
     page.total = total;
+    if (query.on_record) page.offsets_left = unread_offsets();
     page.bytes_read = bytes_read;
     is_finished = page.finished = read_to_end && ready.empty();
     if (is_finished) {

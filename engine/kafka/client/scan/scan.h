@@ -14,6 +14,7 @@ class Filter;
 namespace client {
 
 class SchemaResolver;
+struct ScanRecord;
 
 /// An offset in a partition, and a time by which it had been reached.
 struct ScanCursor {
@@ -46,6 +47,9 @@ struct ScanQuery {
     std::vector<ScanCursor> seen;               ///< `ends` of earlier scans, to date newer records.
     /// If set, a record is matched and delivered only after its schemas have been looked up.
     std::shared_ptr<SchemaResolver> schemas;
+    /// If set, it gets each record as it is read, and the pages only report progress. There is no limit, and
+    /// no order across partitions. REQUIRES: `start` is `oldest`, and `order` is `written`.
+    std::function<void(const ScanRecord&)> on_record;
     bool read_committed = false;
     bool control = false;      ///< Includes transaction markers.
     bool mark_aborted = false; ///< Sets each record's transaction status (read_uncommitted only).
@@ -87,6 +91,7 @@ struct ScanPage {
     std::int64_t scanned = 0;        ///< Records read so far.
     std::int64_t matched = 0;        ///< So far; can exceed the records returned.
     std::int64_t total = 0;          ///< Known number of records to read; 0 for live scans.
+    std::int64_t offsets_left = 0;   ///< With `on_record`: how much of `total` is still unread.
     std::int64_t bytes_read = 0;     ///< Bytes fetched so far, before decompression.
     bool finished = false;           ///< True on the last page.
     bool cancelled = false;

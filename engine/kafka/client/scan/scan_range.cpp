@@ -97,7 +97,7 @@ Awaitable<base::Result<>> Scan::State::read_forward() {
     }
     if (filter.by_time)
         top_records.emplace(TopRecords::End::first, static_cast<std::size_t>(query.limit), 0);
-    else if (query.start != Start::live)
+    else if (query.start != Start::live && !query.on_record)
         merge.emplace();
     ScanPositions positions;
     for (std::size_t i = 0; i < ranges.size(); ++i) {

@@ -379,6 +379,10 @@ void Scan::State::collect_records(ScanPosition& position, BatchScan scan, std::v
     position.replays.clear();
     if (merge) return merge->add(std::move(scan.found), position);
     matched += scan.matched;
+    if (query.on_record) {
+        std::ranges::for_each(scan.found, std::ref(query.on_record));
+        return;
+    }
     if (!top_records) {
         std::move(scan.found.begin(), scan.found.end(), std::back_inserter(live));
         return;

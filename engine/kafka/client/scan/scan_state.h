@@ -86,6 +86,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     void finish(const base::Result<>& result);
     void emit_top_records();
     std::vector<ScanCursor> cursor_after(const std::vector<ScanRecord>& records) const;
+    std::int64_t unread_offsets() const;
     /// Delivers a page if one is due.
     void emit_page_if_due();
     void schedule_page(base::Instant at);
