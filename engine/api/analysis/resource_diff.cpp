@@ -1,9 +1,9 @@
 #include "api/analysis/resource_diff.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/internal.h"
 #include "base/extensions.h"
 #include "base/text.h"
-#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <charconv>
@@ -42,7 +42,7 @@ std::string canonical_config_value(std::string_view value) {
 ResourceTable resource_table(const std::vector<TopicSpec>& topics) {
     ResourceTable table;
     for (const TopicSpec& topic : topics) {
-        if (is_system_topic(topic.name)) continue;
+        if (is_internal_topic(topic.name)) continue;
         ResourceFields& fields = table[topic.name];
         if (topic.partitions > 0) fields["partitions"] = std::to_string(topic.partitions);
         if (topic.replication_factor > 0)
@@ -185,11 +185,6 @@ constexpr ResourceList resource_list(ResourceType type, std::string_view name, s
 }
 
 } // namespace
-
-bool is_system_topic(std::string_view name) {
-    return name.starts_with("__") || name.starts_with("_confluent") || name.starts_with("_redpanda") ||
-           base::is_service_topic(name);
-}
 
 std::span<const ResourceList> resource_lists() {
     using enum ResourceType;

@@ -7,9 +7,6 @@
 
 namespace api {
 
-/// Whether Kafka, Riparium or a vendor owns the topic. Such topics are never declared, dumped or pruned.
-bool is_system_topic(std::string_view name);
-
 /// Stands for the default entity of a quota, as in Kafka's tools.
 inline constexpr std::string_view default_quota_entity = "<default>";
 

@@ -87,6 +87,7 @@ struct ReadSeries {
     std::int32_t span_s = 300;
     std::int32_t step_s = 1; ///< The minimum step; larger if the store has no finer resolution.
     Statistic statistic = Statistic::average; ///< How the samples of one step are combined.
+    bool omit_internal = false; ///< Omits internal topics and groups, unless `what` names a topic or group.
 };
 
 /// Response: LatestResponse.

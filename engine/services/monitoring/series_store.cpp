@@ -1,5 +1,6 @@
 #include "services/monitoring/series_store.h"
 
+#include "api/analysis/internal.h"
 #include "base/rng.h"
 #include "metrics/catalogue.h"
 
@@ -21,6 +22,12 @@ metrics::Tally combine(metrics::Aggregation how, metrics::Tally a, metrics::Tall
     const bool was_missing = b.count < a.count && how != metrics::Aggregation::smallest;
     return {a.count, sum, was_missing ? a.minimum : metrics::fold(how, a.minimum, b.minimum),
             metrics::fold(how, a.maximum, b.maximum)};
+}
+
+/// Whoever asks for one topic or group gets all of its series.
+bool is_internal_series(const api::Series& series, const api::Selection& what) {
+    return what.topic.empty() && what.group.empty() &&
+           (api::is_internal_topic(series.topic) || api::is_internal_group(series.group));
 }
 
 } // namespace
@@ -207,6 +214,7 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
 
     std::multimap<double, api::TimeSeries, std::greater<>> by_height;
     for (const auto& [series, parts] : timeseries) {
+        if (request.omit_internal && is_internal_series(series, request.what)) continue;
         // Aggregate the series at the finest stored resolution first, then apply the statistic.
         const std::size_t tier = parts.size() > 1 ? finest : coarsest;
         std::vector<metrics::Tally> tallies(count);

@@ -65,6 +65,7 @@ api::ConnectProperties default_worker_properties(const std::string& group) {
     const std::string id = std::string(base::connect_prefix) + (group.empty() ? "" : "-" + group);
     api::ConnectProperties defaults{
         {"group.id", id},
+        {"client.id", id}, // It tells the workers' own clients from those of connectors.
         {"config.storage.topic", id + "_configs"},
         {"offset.storage.topic", id + "_offsets"},
         {"status.storage.topic", id + "_status"},

@@ -1,6 +1,7 @@
 #include "session/admin/resources/resource_reader.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/internal.h"
 #include "api/analysis/resource_diff.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/metadata/configs/configs.h"
@@ -30,7 +31,7 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
     auto shapes = co_await client::list_topic_shapes(client, broker);
     if (!shapes) co_return shapes.error();
     std::erase_if(*shapes,
-                  [](const auto& one) { return one.second.internal || api::is_system_topic(one.first); });
+                  [](const auto& one) { return one.second.internal || api::is_internal_topic(one.first); });
     std::vector<std::string> names;
     if (scope) {
         for (const api::TopicSpec& topic : *scope->topics)

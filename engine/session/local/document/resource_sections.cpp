@@ -1,6 +1,7 @@
 #include "session/local/document/resource_sections.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/internal.h"
 #include "api/analysis/resource_diff.h"
 #include "base/extensions.h"
 #include "base/secrets/secrets.h"
@@ -28,7 +29,7 @@ api::TopicSpec read_topic(const DocumentField& item) {
     topic.name = item["name"].text();
     if (const auto valid = metadata::validate_topic_name(topic.name); !valid)
         item["name"].fail(valid.error().detail);
-    if (api::is_system_topic(topic.name))
+    if (api::is_internal_topic(topic.name))
         item["name"].fail("this name is reserved for internal topics. Choose another name.");
     if (const auto field = item["partitions"])
         topic.partitions = static_cast<std::int32_t>(field.integer(1, max_partitions));

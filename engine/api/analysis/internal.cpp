@@ -1,0 +1,25 @@
+#include "api/analysis/internal.h"
+
+#include "base/topics/service_topics.h"
+
+#include <algorithm>
+#include <array>
+
+namespace api {
+
+bool is_internal_topic(std::string_view name) {
+    return name.starts_with("__") || name.starts_with("_confluent") || name.starts_with("_redpanda") ||
+           base::is_service_topic(name);
+}
+
+// A service starts the IDs of its groups and clients with the prefix of its topics.
+bool is_internal_group(std::string_view id) {
+    return is_internal_topic(id) || id == "schema-registry";
+}
+
+bool is_internal_client(std::string_view id) {
+    constexpr std::array<std::string_view, 3> own{"riparium", "riparium-trial", "riparium-starting-position"};
+    return is_internal_group(id) || std::ranges::count(own, id) > 0;
+}
+
+} // namespace api
