@@ -43,7 +43,8 @@ Line pipelineLine(const PipelineStatus& it) {
               hasProblem},
              countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet")),
              countCell(it.delivered_records, PipelinesPage::tr("Records since Riparium started")),
-             countCell(it.failed_records, PipelinesPage::tr("Records since Riparium started"))}};
+             countCell(it.failed_records,
+                       PipelinesPage::tr("Records that are being retried, or were given up"))}};
 }
 
 } // namespace

@@ -253,7 +253,9 @@ private:
                                      "Fix the function; its output is in the stream's log. The failed "
                                      "records are under the error prefix."};
         problems_.function = result ? result->problem : result.error();
-        if (!result && attempt.attempts <= settings.transformation->retries) return back_off();
+        const bool retries = !result && attempt.attempts <= settings.transformation->retries;
+        set_retrying(retries ? std::ssize(records) : 0);
+        if (retries) return back_off();
         if (!result) {
             result = TransformationResult();
             for (const FirehoseRecord& record : records)
@@ -300,6 +302,7 @@ private:
         }
         const auto stored = aws_.put_object(target.bucket, upload_->key, upload_->body, stop_);
         if (stop_.stop_requested() && !stored) return false;
+        set_retrying(stored ? 0 : content.records);
         const DeliveryProblem problem =
             stored ? DeliveryProblem() : s3_problem(stored.error(), target.bucket);
         // A repeated failure is listed once.
@@ -326,6 +329,12 @@ private:
         }
         status_.add_batch(std::move(batch));
         return stored.has_value();
+    }
+
+    /// Counts these records as failed until the next call.
+    void set_retrying(std::int64_t records) {
+        const std::lock_guard lock(mutex_);
+        status_.failed_records += records - std::exchange(retrying_, records);
     }
 
     void log(std::string_view text) {
@@ -386,6 +395,7 @@ private:
     Problems problems_;
     int attempts_ = 0,
         function_attempts_ = 0; ///< Of the current step; the second counts only real invocations.
+    std::int64_t retrying_ = 0;
     base::Instant retry_at_;
     base::TimestampMs sequence_ = 0;
 

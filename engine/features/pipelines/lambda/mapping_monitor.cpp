@@ -1,6 +1,7 @@
 #include "features/pipelines/lambda/mapping_monitor.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace pipelines {
 
@@ -40,10 +41,10 @@ void MappingMonitor::forget_old_batches() {
     }
 }
 
-void MappingMonitor::add_records(std::int64_t delivered, std::int64_t failed) {
+void MappingMonitor::add_records(std::int64_t delivered, std::int64_t given_up, std::int64_t retrying) {
     const std::lock_guard lock(mutex_);
     status_.delivered_records += delivered;
-    status_.failed_records += failed;
+    status_.failed_records += given_up + retrying - std::exchange(retrying_, retrying);
 }
 
 void MappingMonitor::add_log(base::TimestampMs time, std::string_view text) {

@@ -31,7 +31,8 @@ public:
     /// A failure for the same offsets as the latest batch replaces it. Successful batches are forgotten
     /// first, so that a busy mapping still shows its failures.
     void add_batch(BatchSummary batch, BatchContent content);
-    void add_records(std::int64_t delivered, std::int64_t failed);
+    /// `retrying` replaces its previous value. Those records count as failed until they are delivered.
+    void add_records(std::int64_t delivered, std::int64_t given_up, std::int64_t retrying);
     void add_log(base::TimestampMs time, std::string_view text);
     /// Logs the problem if it is new. nullopt means that there is none.
     void set_problem(base::TimestampMs time, const std::optional<MappingProblem>& problem);
@@ -50,6 +51,7 @@ private:
 
     mutable std::mutex mutex_;
     PipelineStatus status_;
+    std::int64_t retrying_ = 0; ///< The part of `status_.failed_records` that is not final.
     std::optional<MappingProblem> problem_;
     bool last_call_failed_ = false; ///< Unlike `problem_`, it stays while the mapping is disabled.
     std::map<std::int64_t, std::shared_ptr<const BatchContent>> contents_;

@@ -60,7 +60,7 @@ private:
         PollResult result = source_.poll(timeout, max_records);
         revoked_.insert(revoked_.end(), result.revoked.begin(), result.revoked.end());
         for (const SourceLoss& loss : result.losses) {
-            monitor_.add_records(0, loss.count);
+            monitor_.add_records(0, loss.count, plan_.failing_records());
             monitor_.add_log(clock_.wall_ms(), loss.message);
         }
         return std::move(result.records);
@@ -75,6 +75,7 @@ private:
             std::erase_if(unvalidated_, [&](const SourceRecord& it) { return it.partition == partition; });
         }
         committed_.clear();
+        monitor_.add_records(0, 0, plan_.failing_records());
         if (plan_.is_done()) problem_.reset();
     }
 
@@ -160,11 +161,11 @@ private:
         problem_.reset();
         if (!batch.error.empty())
             problem_ = failed_function_problem(batch.error, config_.retry.has_destination);
-        monitor_.add_records(std::count(failed.begin(), failed.end(), false), 0);
+        plan_.on_failed(failed, clock_.now());
+        monitor_.add_records(std::count(failed.begin(), failed.end(), false), 0, plan_.failing_records());
         monitor_.add_log(clock_.wall_ms(), invocation->log);
         monitor_.add_batch(std::move(batch),
                            {std::move(event), std::move(invocation->payload), std::move(invocation->log)});
-        plan_.on_failed(failed, clock_.now());
         has_progress_ = true;
     }
 
@@ -200,11 +201,11 @@ private:
             return plan_.on_unavailable(clock_.now());
         }
         problem_.reset();
-        monitor_.add_records(0, std::ssize(records));
         if (!records[0].schema_error.empty()) monitor_.add_log(clock_.wall_ms(), records[0].schema_error);
         monitor_.add_log(clock_.wall_ms(), fmt::format("{}: sent {} to {}.", condition_name(*step.discard),
                                                        offset_ranges(records), config_.destination));
         plan_.on_finished(records.size());
+        monitor_.add_records(0, std::ssize(records), plan_.failing_records());
         has_progress_ = true;
         poll({}, 0);
     }

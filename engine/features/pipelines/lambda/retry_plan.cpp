@@ -39,8 +39,8 @@ const RetryPlan::Step& RetryPlan::next(base::TimestampMs wall_ms) {
     if (expired == step.records.begin())
         step.discard = DiscardReason::record_age_exceeded;
     else if (expired != step.records.end())
-        steps_.push_front(
-            {split_off(step.records, expired), step.attempts, DiscardReason::record_age_exceeded});
+        steps_.push_front({split_off(step.records, expired), step.attempts,
+                           DiscardReason::record_age_exceeded, step.has_failed});
     return steps_.front();
 }
 
@@ -58,10 +58,13 @@ void RetryPlan::on_failed(const std::vector<bool>& failed, base::Instant now) {
         if (failed[i]) remaining.push_back(std::move(step.records[i]));
     step.records = std::move(remaining);
     if (step.records.empty()) return on_finished(0);
+    step.has_failed = true;
     if (policy_.bisect && step.records.size() > 1) {
         // A split does not count against the retries.
-        Step second{
-            split_off(step.records, step.records.begin() + std::ssize(step.records) / 2), step.attempts, {}};
+        Step second{split_off(step.records, step.records.begin() + std::ssize(step.records) / 2),
+                    step.attempts,
+                    {},
+                    true};
         steps_.insert(steps_.begin() + 1, std::move(second));
         return;
     }
@@ -96,6 +99,13 @@ Offsets RetryPlan::unfinished() const {
             offset = std::min(offset, record.offset);
         }
     return lowest;
+}
+
+std::int64_t RetryPlan::failing_records() const {
+    std::int64_t count = 0;
+    for (const Step& step : steps_)
+        if (step.has_failed) count += std::ssize(step.records);
+    return count;
 }
 
 } // namespace pipelines

@@ -23,6 +23,7 @@ public:
         std::vector<EventRecord> records;
         std::int64_t attempts = 0;            ///< How often the function has failed for them.
         std::optional<DiscardReason> discard; ///< If set, they go to the destination and not to the function.
+        bool has_failed = false; ///< Unlike `attempts`, it also counts a failure that split the batch.
     };
 
     explicit RetryPlan(RetryPolicy policy) : policy_(policy) {}
@@ -46,6 +47,8 @@ public:
     void revoke(const TopicPartition& partition);
     /// The lowest offset in each partition that is not finished.
     Offsets unfinished() const;
+    /// The number of unfinished records for which the function has failed.
+    std::int64_t failing_records() const;
 
 private:
     void back_off(base::Instant now);

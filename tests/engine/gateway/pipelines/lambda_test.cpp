@@ -111,6 +111,27 @@ private slots:
         QCOMPARE(steps_with_poison({.has_destination = true}, 1, true), "0123 1 1 1 1 1 1 1 1 1 1 !1");
     }
 
+    void aRecordThatIsBeingRetriedCountsAsFailedOnceUntilItIsDelivered() {
+        RetryPlan plan({.bisect = true});
+        MappingMonitor monitor;
+        const auto invoke = [&](bool fails) {
+            const std::size_t count = plan.next(0).records.size();
+            plan.on_failed(std::vector(count, fails), lambda_test_start);
+            monitor.add_records(fails ? 0 : static_cast<std::int64_t>(count), 0, plan.failing_records());
+        };
+        plan.start(orders_up_to(4));
+        QCOMPARE(plan.failing_records(), 0);
+        for (int attempt = 0; attempt < 26; ++attempt) {
+            invoke(true);
+            QCOMPARE(monitor.status().failed_records, 4);
+        }
+        invoke(false);
+        QCOMPARE(monitor.status().failed_records, 3);
+        while (!plan.is_done()) invoke(false);
+        QCOMPARE(monitor.status().failed_records, 0);
+        QCOMPARE(monitor.status().delivered_records, 4);
+    }
+
     void nothingIsDiscardedWithoutADestination() {
         QCOMPARE(steps_with_poison({.max_retries = 0, .max_record_age_s = 60}, 1, true),
                  "0123 1 1 1 1 1 1 1 1 1 1 1 1 1");
