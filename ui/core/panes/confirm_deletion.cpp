@@ -1,20 +1,12 @@
 #include "ui/core/panes/confirm_deletion.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/panes/dialog_frame.h"
 
 #include <QCoreApplication>
-#include <QDialog>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
 namespace ui {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -30,42 +22,21 @@ QString nameToType(const ClusterContext& cluster, const QString& name) {
     return isTypeable ? name : cluster.name();
 }
 
-QLineEdit* addTypedNameField(QVBoxLayout& column, const QString& cluster, const QString& name) {
-    auto* prompt = new QLabel(
-        ConfirmDeletion::tr("%1 is a production cluster. Type “%2” to confirm:").arg(cluster, name));
-    prompt->setWordWrap(true);
-    style::styleLabel(prompt, style::Text::strong, style::Tone::bad);
-    auto* field = new QLineEdit;
-    field->setObjectName(u"typedName"_s);
-    field->setAccessibleName(prompt->text());
-    column.addWidget(prompt);
-    column.addWidget(field);
-    return field;
-}
-
 } // namespace
 
 void confirmDeletion(ClusterContext& cluster, QWidget* owner, const Deletion& deletion,
                      std::function<void()> then) {
-    auto* dialog = new QDialog(owner->window());
-    dialog->setObjectName(u"confirmDeletion"_s);
-    QVBoxLayout* column = beginDialog(dialog, deletion.title, deletion.consequences);
-    const QString name = nameToType(cluster, deletion.name);
-    QLineEdit* field = cluster.isProduction() ? addTypedNameField(*column, cluster.name(), name) : nullptr;
-    // The names come from the cluster, so they must not be taken for markup.
-    for (QLabel* label : dialog->findChildren<QLabel*>()) label->setTextFormat(Qt::PlainText);
-    QPushButton* button =
-        endDialog(dialog, deletion.actionText, "danger"_L1, [dialog, then = std::move(then)] {
-            dialog->accept();
-            then();
-        });
-    if (field) {
-        const auto check = [button, field, name] { button->setEnabled(field->text() == name); };
-        QObject::connect(field, &QLineEdit::textChanged, button, check);
-        check();
-        button->setDefault(true);
-        field->setFocus();
-    }
+    auto* dialog =
+        withName(new DialogFrame(deletion.title, deletion.consequences, owner->window()), "confirmDeletion");
+    const auto confirmed = [dialog, then = std::move(then)] {
+        dialog->accept();
+        then();
+    };
+    dialog->setSubmit(deletion.actionText, confirmed, DialogFrame::danger);
+    if (const QString name = nameToType(cluster, deletion.name); cluster.isProduction())
+        dialog->requireTypedName(name,
+                                 ConfirmDeletion::tr("%1 is a production cluster. Type “%2” to confirm:")
+                                     .arg(cluster.name(), name));
     QObject::connect(owner, &QObject::destroyed, dialog, &QDialog::reject);
     openDialog(cluster, dialog);
 }

@@ -1,0 +1,289 @@
+#include "ui/core/panes/dialog_frame.h"
+
+#include "ui/core/models/event_text.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/open_editors.h"
+
+#include <QKeyEvent>
+#include <QScreen>
+#include <QTabWidget>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+DialogFrame::DialogFrame(const QString& title, const QString& description, QWidget* parent)
+    : QDialog(parent), body_(new QVBoxLayout(this)), footer_(new QWidget(this)),
+      error_(withName(new QLabel(footer_), "dialogError")), status_(withName(new QLabel(footer_), "problem")),
+      buttons_(new QDialogButtonBox(footer_)),
+      dismiss_(addButton(tr("Close"), "dismiss", [this] { reject(); }, QDialogButtonBox::RejectRole)) {
+    body_->setContentsMargins(20, 18, 20, 16);
+    body_->setSpacing(10);
+    auto* heading = new ElidedLabel(Qt::ElideMiddle, this);
+    style::styleLabel(heading, style::Text::title);
+    connect(this, &QWidget::windowTitleChanged, heading, &QLabel::setText);
+    setWindowTitle(title);
+    body_->addWidget(heading);
+    withName(addText(description, style::Tone::muted), "description");
+
+    for (QLabel* label : {error_, status_}) label->setWordWrap(true);
+    error_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    style::setTone(error_, style::Tone::bad);
+    error_->hide();
+    style::styleLabel(status_, style::Text::caption, style::Tone::muted);
+    status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    buttons_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    auto* rows = new QVBoxLayout(footer_);
+    rows->setContentsMargins(0, 4, 0, 0);
+    rows->setSpacing(10);
+    rows->addWidget(error_);
+    auto* line = new QHBoxLayout;
+    rows->addLayout(line);
+    line->addWidget(status_, 1);
+    line->addWidget(buttons_);
+    dismiss_->setDefault(true);
+}
+
+FormLayout& DialogFrame::watch(FormLayout* form) {
+    forms_.push_back(form);
+    connect(form, &FormLayout::changed, this, [this] {
+        error_->hide();
+        error_->clear();
+        validate();
+    });
+    return *form;
+}
+
+FormLayout& DialogFrame::form() {
+    if (!form_) body_->addLayout(form_ = &watch(new FormLayout));
+    return *form_;
+}
+
+FormLayout& DialogFrame::addForm(QWidget* page) {
+    return watch(new FormLayout(page));
+}
+
+QLabel* DialogFrame::addText(const QString& text, style::Tone tone) {
+    auto* label = new QLabel(text, this);
+    label->setTextFormat(Qt::PlainText);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    label->setWordWrap(true);
+    style::setTone(label, tone);
+    body_->addWidget(label);
+    if (text.isEmpty()) label->hide();
+    return label;
+}
+
+QPushButton* DialogFrame::addButton(const QString& text, const char* name, std::function<void()> pressed,
+                                    QDialogButtonBox::ButtonRole role) {
+    QPushButton* button = withName(new QPushButton(text, footer_), name);
+    connect(button, &QPushButton::clicked, this, std::move(pressed));
+    if (role == QDialogButtonBox::HelpRole || role == QDialogButtonBox::ResetRole) {
+        auto* line = footer_->layout()->findChild<QHBoxLayout*>();
+        line->insertWidget(line->indexOf(status_), button);
+    } else {
+        buttons_->addButton(button, role);
+    }
+    return button;
+}
+
+QPushButton* DialogFrame::setSubmit(const QString& text, std::function<void()> act, Kind kind) {
+    act_ = std::move(act);
+    dismiss_->setText(tr("Cancel"));
+    submit_ = addButton(text, "submit", [this] { submit(); }, QDialogButtonBox::AcceptRole);
+    style::setKind(submit_, kind == danger ? "danger"_L1 : "primary"_L1);
+    setEnterButton(kind == danger ? nullptr : submit_);
+    validate();
+    return submit_;
+}
+
+void DialogFrame::setEnterButton(QPushButton* button) {
+    enterButton_ = button;
+    // Without a default button, QDialogButtonBox would make the submit button one.
+    (button ? button : dismiss_)->setDefault(true);
+}
+
+void DialogFrame::requireTypedName(const QString& name, const QString& prompt) {
+    QLabel* label = addText(prompt);
+    style::styleLabel(label, style::Text::strong);
+    QLineEdit* field = withName(new QLineEdit(this), "typedName");
+    field->setAccessibleName(prompt);
+    body_->addWidget(field);
+    connect(field, &QLineEdit::textChanged, this, &DialogFrame::validate);
+    addRule([field, name] { return field->text() == name ? QString() : tr("Type the name first."); });
+    setEnterButton(submit_);
+    field->setFocus();
+}
+
+void DialogFrame::addRule(FormLayout::Rule rule) {
+    rules_.push_back(std::move(rule));
+    validate();
+}
+
+FormLayout::Problem DialogFrame::firstProblem(bool touchAll) {
+    FormLayout::Problem first;
+    for (FormLayout* it : forms_)
+        if (const FormLayout::Problem found = it->validate(touchAll); !first.field) first = found;
+    for (const FormLayout::Rule& rule : rules_)
+        if (first.message.isEmpty()) first.message = rule();
+    return first;
+}
+
+void DialogFrame::validate() {
+    if (!submit_) return;
+    const FormLayout::Problem problem = firstProblem(false);
+    const QString reason = isBusy() ? activity_ : problem.message;
+    submit_->setEnabled(reason.isEmpty());
+    submit_->setToolTip(reason);
+    const bool isBelowField = !isBusy() && problem.isShown && problem.field->isVisibleTo(this);
+    status_->setText(isBelowField || submit_->isHidden() ? QString() : reason);
+}
+
+void DialogFrame::submit() {
+    if (isBusy()) return;
+    commitOpenEditor(*this);
+    const FormLayout::Problem problem = firstProblem(true);
+    showError({});
+    if (problem.message.isEmpty()) return act_();
+    if (!problem.field) return;
+    for (QTabWidget* tabs : findChildren<QTabWidget*>())
+        for (int index = 0; index < tabs->count(); ++index)
+            if (tabs->widget(index)->isAncestorOf(problem.field)) tabs->setCurrentIndex(index);
+    problem.field->setFocus();
+    validate();
+}
+
+DialogFrame::Completion DialogFrame::beginWork(const QString& activity) {
+    showError({});
+    activity_ = activity.isEmpty() ? tr("Working…") : activity;
+    validate();
+    return [self = QPointer(this)](const QString& error) {
+        if (self) self->finish(error);
+    };
+}
+
+void DialogFrame::finish(const QString& error) {
+    if (isClosed_) return;
+    if (!error.isEmpty()) return showError(error);
+    activity_.clear();
+    accept();
+}
+
+void DialogFrame::showError(const QString& error) {
+    constexpr qsizetype max_characters = 1000; // An error can quote a whole record or document.
+    activity_.clear();
+    error_->setText(error.size() > max_characters ? QString(error.left(max_characters) + u'…') : error);
+    error_->setVisible(!error.isEmpty());
+    validate();
+}
+
+void DialogFrame::run(ClusterContext& cluster, api::Command command, SessionBridge::ResponseCallback then) {
+    beginWork();
+    cluster.bridge().submit(std::move(command), this,
+                            [this, then = std::move(then)](const api::ResponseBody& response) {
+                                if (const auto* failed = response.get_if<api::Failed>())
+                                    return showError(failureMessage(*failed));
+                                finish();
+                                if (then) then(response);
+                            });
+}
+
+void DialogFrame::openWithAction(ClusterContext& cluster, const QString& text, std::function<void()> act,
+                                 Kind kind) {
+    setSubmit(text, std::move(act), kind);
+    openDialog(cluster, this);
+}
+
+void DialogFrame::openWithCommand(ClusterContext& cluster, const QString& text,
+                                  std::function<api::Command()> command, Kind kind) {
+    openWithAction(
+        cluster, text, [this, &cluster, command = std::move(command)] { run(cluster, command()); }, kind);
+}
+
+void DialogFrame::openStandalone() {
+    setAttribute(Qt::WA_DeleteOnClose);
+    open();
+}
+
+void DialogFrame::resizeInCharacters(int columns, int lines) {
+    const QSize wanted(fontMetrics().averageCharWidth() * columns, fontMetrics().height() * lines);
+    const QSize room =
+        screen()->availableSize().expandedTo(parentWidget() ? parentWidget()->size() : QSize());
+    resize(wanted.boundedTo(room - QSize(24, 48)).expandedTo({1, 1}));
+}
+
+void DialogFrame::completeLayout() {
+    bool stretches = false;
+    for (int index = 0; index < body_->count(); ++index) stretches = stretches || body_->stretch(index) > 0;
+    if (!stretches && !body_->expandingDirections().testFlag(Qt::Vertical)) body_->addStretch();
+    // Changing the parent moves the buttons to the end of the tab order.
+    const QPointer<QWidget> focus = focusWidget();
+    footer_->setParent(nullptr);
+    body_->addWidget(footer_);
+    // keyPressEvent() decides what Enter presses.
+    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
+    setEnterButton(enterButton_);
+    validate();
+    QWidget* first = nextInFocusChain();
+    while (first != this && !(first->focusPolicy() & Qt::TabFocus && first->isVisibleTo(this)))
+        first = first->nextInFocusChain();
+    if (focus)
+        focus->setFocus();
+    else if (qobject_cast<QPushButton*>(first) || (submit_ && !enterButton_ && forms_.empty()))
+        (enterButton_ ? enterButton_ : dismiss_)->setFocus();
+    ensurePolished();
+    if (!testAttribute(Qt::WA_Resized))
+        resizeInCharacters(std::clamp(sizeHint().width() / fontMetrics().averageCharWidth() + 1, 72, 96));
+    resize(size().expandedTo({minimumSizeHint().width(), 0}));
+    growToFit();
+}
+
+void DialogFrame::growToFit() {
+    const int needed =
+        body_->hasHeightForWidth() ? body_->minimumHeightForWidth(width()) : minimumSizeHint().height();
+    if (needed > height()) resize(width(), needed);
+}
+
+void DialogFrame::setVisible(bool visible) {
+    if (visible && body_->indexOf(footer_) < 0) completeLayout();
+    QDialog::setVisible(visible);
+}
+
+void DialogFrame::done(int result) {
+    isClosed_ = true;
+    QDialog::done(result);
+}
+
+bool DialogFrame::event(QEvent* event) {
+    // Qt does not enlarge a window for wrapped text.
+    if (event->type() == QEvent::LayoutRequest && isVisible()) growToFit();
+    return QDialog::event(event);
+}
+
+void DialogFrame::keyPressEvent(QKeyEvent* event) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (!isEnter || (event->modifiers() & ~Qt::KeypadModifier)) return QDialog::keyPressEvent(event);
+    auto* button = qobject_cast<QPushButton*>(focusWidget());
+    if (button && button->property("kind") == u"danger"_s) return;
+    if (!button) button = enterButton_;
+    if (!button || button->isHidden()) return;
+    button == submit_ ? submit() : button->click();
+}
+
+DialogFrame* confirmAction(ClusterContext& cluster, QWidget* owner, const QString& title,
+                           const QString& consequences, const QString& actionText, DialogFrame::Kind kind,
+                           std::function<void()> then) {
+    auto* dialog = new DialogFrame(title, consequences, owner->window());
+    if (!owner->isWindow()) QObject::connect(owner, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->openWithAction(
+        cluster, actionText,
+        [dialog, then = std::move(then)] {
+            dialog->accept();
+            then();
+        },
+        kind);
+    return dialog;
+}
+
+} // namespace ui
