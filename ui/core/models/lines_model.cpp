@@ -1,6 +1,6 @@
 #include "ui/core/models/lines_model.h"
-#include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
+#include "ui/core/widgets/status_pill.h"
 
 #include <QSet>
 
@@ -14,6 +14,10 @@ LineCell countCell(std::optional<qint64> value, const QString& toolTip) {
 LineCell idCell(std::optional<qint64> value, const QString& toolTip) {
     const qint64 id = value.value_or(-1);
     return {id < 0 ? QString(format::none) : format::id(id), id, toolTip};
+}
+
+LineCell pillCell(const QString& text, const style::StateColors& colors, const QString& toolTip) {
+    return {.text = text, .toolTip = toolTip, .pill = &colors};
 }
 
 LinesModel::LinesModel(std::vector<Column> columns, QObject* parent)
@@ -90,6 +94,8 @@ QVariant LinesModel::data(const QModelIndex& index, int role) const {
         return cell.toolTip;
     case Qt::TextAlignmentRole:
         return alignment(index.column());
+    case pillRole:
+        return cell.pill ? pillValue(*cell.pill) : QVariant();
     case sortRole:
         return cell.order.isValid() ? cell.order : QVariant(cell.text);
     case keyRole:

@@ -2,6 +2,8 @@
 // A table model that is repeatedly given its complete contents. It signals only the differences, so views
 // keep their selection and scroll position. UI thread.
 
+#include "ui/core/style/colors.h"
+
 #include <QAbstractTableModel>
 #include <optional>
 #include <vector>
@@ -13,7 +15,8 @@ struct LineCell {
     QString text;
     QVariant order;
     QString toolTip;
-    bool isBad = false;
+    bool isBad = false; ///< Red text, for an error message. A state is a pillCell().
+    const style::StateColors* pill = nullptr;
     bool operator==(const LineCell&) const = default;
 };
 
@@ -21,6 +24,9 @@ struct LineCell {
 LineCell countCell(std::optional<qint64> value, const QString& toolTip = {});
 /// The same for an offset or an ID, whose digits are not grouped.
 LineCell idCell(std::optional<qint64> value, const QString& toolTip = {});
+
+/// A state, drawn as a status pill. `colors` must refer into style::colors().
+LineCell pillCell(const QString& text, const style::StateColors& colors, const QString& toolTip = {});
 
 struct Line {
     QString key; ///< Identifies the row; unique within a table.

@@ -1,10 +1,21 @@
 #include "ui/core/panes/page.h"
 
+#include "ui/core/widgets/filter_bar.h"
+
 #include <QAbstractItemView>
 #include <QHeaderView>
 #include <QTabBar>
 
 namespace ui {
+
+bool Page::find() {
+    for (FilterEdit* filter : findChildren<FilterEdit*>())
+        if (filter->isVisible() && filter->window() == window()) {
+            filter->activate();
+            return true;
+        }
+    return false;
+}
 
 void Page::takeFocus() {
     QWidget* target = this;

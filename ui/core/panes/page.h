@@ -16,8 +16,8 @@ public:
     virtual void open(const QStringList& path) { Q_UNUSED(path); }
     /// The breadcrumb items after the page's title: {"orders"}.
     virtual QStringList crumbs(const QStringList& path) const { return path.mid(0, 1); }
-    /// Handles Edit > Find (Ctrl+F) by focusing the page's filter. Returns false if there is none.
-    virtual bool find() { return false; }
+    /// Handles Edit > Find (Ctrl+F) by focusing the first visible FilterEdit. Returns false if there is none.
+    virtual bool find();
     /// Whether there is nothing to show. See PaneInfo::autoExpands.
     virtual bool isQuiet() const { return false; }
     /// Moves the keyboard focus to the focus proxy, or else to the topmost tab bar or item view. A button

@@ -2,13 +2,10 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
-#include <QLabel>
 
 namespace ui {
 
@@ -29,7 +26,8 @@ Choice::Items firstItem(const QString& all, const QVariant& value) {
 QHBoxLayout* lineOf(std::initializer_list<QWidget*> left, std::initializer_list<QWidget*> right) {
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
-    for (QWidget* widget : left) line->addWidget(widget);
+    for (QWidget* widget : left)
+        line->addWidget(widget, widget->sizePolicy().horizontalPolicy() == QSizePolicy::Ignored);
     line->addStretch();
     for (QWidget* widget : right) line->addWidget(widget);
     return line;
@@ -37,23 +35,17 @@ QHBoxLayout* lineOf(std::initializer_list<QWidget*> left, std::initializer_list<
 
 QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
                         std::initializer_list<QWidget*> right) {
-    auto* label = new QLabel(title, page);
-    style::styleLabel(label, style::Text::headline);
+    QLabel* label = makeLabel(title, page, style::Text::headline);
     label->setObjectName(u"pageTitle"_s);
     label->setContentsMargins(0, 0, 6, 0);
     QHBoxLayout* head = lineOf(left, right);
     head->insertWidget(0, label);
-    for (QWidget* widget : left)
-        if (widget->sizePolicy().horizontalPolicy() == QSizePolicy::Ignored)
-            head->setStretchFactor(widget, 1);
     return head;
 }
 
 QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
                        std::initializer_list<QWidget*> right) {
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    QVBoxLayout* column = beginColumn(page);
     column->addLayout(pageHeader(page, title, left, right));
     return column;
 }
@@ -63,6 +55,47 @@ QPushButton* makeButton(const QString& text, const char* name, QWidget* page, st
     button->setObjectName(QLatin1StringView(name));
     if (pressed) QObject::connect(button, &QPushButton::clicked, page, std::move(pressed));
     return button;
+}
+
+QPushButton* makePrimaryButton(const QString& text, const char* name, QWidget* page,
+                               std::function<void()> pressed) {
+    QPushButton* button = makeButton(text, name, page, std::move(pressed));
+    style::setKind(button, "primary"_L1);
+    return button;
+}
+
+QPushButton* makeLinkButton(const QString& text, const char* name, QWidget* page,
+                            std::function<void()> pressed) {
+    QPushButton* button = makeButton(text, name, page, std::move(pressed));
+    button->setAutoDefault(false);
+    style::setKind(button, "link"_L1);
+    return button;
+}
+
+QLabel* makeItemTitle(QWidget* page) {
+    auto* label = new ElidedLabel(Qt::ElideMiddle, page);
+    style::styleLabel(label, style::Text::headline);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    return label;
+}
+
+bool showUnavailable(EmptyState& empty, ClusterContext& cluster, const QString& icon, const QString& title,
+                     const QString& reason) {
+    if (reason.isEmpty()) return false;
+    empty.offer(icon, title, reason,
+                cluster.state() == api::ClusterState::stopped ? PageParts::tr("Start the cluster")
+                                                              : QString(),
+                [&cluster] { cluster.run(u"cluster.start"_s); });
+    return true;
+}
+
+bool showPending(EmptyState& empty, Poller& poller, const QString& failureTitle) {
+    if (!poller.failure().isEmpty())
+        empty.offer(u"warning"_s, failureTitle, poller.failure(), PageParts::tr("Retry"),
+                    [&poller] { poller.restart(); });
+    else if (!poller.hasResponse())
+        empty.offer(u"clock"_s, PageParts::tr("Loading…"));
+    return !poller.failure().isEmpty() || !poller.hasResponse();
 }
 
 Choice::Items brokerItems(const SessionBridge& bridge, const QString& all) {

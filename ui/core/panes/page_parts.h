@@ -1,9 +1,18 @@
-// Building blocks shared by many pages. UI thread.
+// The design system of pages: this header includes the shared widgets, and adds the parts that need a
+// cluster. UI thread.
 #pragma once
 
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/poller.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/detail_pane.h"
+#include "ui/core/widgets/feature_switch.h"
+#include "ui/core/widgets/layouts.h"
+#include "ui/core/widgets/menu_button.h"
+#include "ui/core/widgets/table_card.h"
 
 #include <QBoxLayout>
 #include <QPushButton>
@@ -17,10 +26,23 @@ QHBoxLayout* pageHeader(QWidget* page, const QString& title, std::initializer_li
 /// Creates the page's layout with a pageHeader().
 QVBoxLayout* beginPage(QWidget* page, const QString& title, std::initializer_list<QWidget*> left,
                        std::initializer_list<QWidget*> right);
-/// Creates a row with the `left` widgets and the right-aligned `right` widgets.
+/// Creates a row with the `left` widgets and the right-aligned `right` widgets. A makeSummary() among the
+/// former takes the free width.
 QHBoxLayout* lineOf(std::initializer_list<QWidget*> left, std::initializer_list<QWidget*> right);
 /// `name` is the object name, which tests use.
 QPushButton* makeButton(const QString& text, const char* name, QWidget* page, std::function<void()> pressed);
+QPushButton* makePrimaryButton(const QString& text, const char* name, QWidget* page,
+                               std::function<void()> pressed);
+QPushButton* makeLinkButton(const QString& text, const char* name, QWidget* page,
+                            std::function<void()> pressed);
+/// The heading of a page about one topic or group. It is selectable, and elides in the middle.
+QLabel* makeItemTitle(QWidget* page);
+
+/// Unless `reason` is empty, shows it, offers to start a stopped cluster, and returns true.
+bool showUnavailable(EmptyState& empty, ClusterContext& cluster, const QString& icon, const QString& title,
+                     const QString& reason);
+/// Unless the last poll succeeded, shows "Loading…" or `failureTitle` with the error, and returns true.
+bool showPending(EmptyState& empty, Poller& poller, const QString& failureTitle);
 
 /// Combo box items, sorted by id or name. A non-empty `all` adds a first item that means "all".
 Choice::Items brokerItems(const SessionBridge& bridge, const QString& all = {});

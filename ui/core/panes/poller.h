@@ -19,6 +19,22 @@ public:
     using QueryFactory = std::function<std::optional<api::Command>()>;
     Poller(ClusterContext& cluster, QWidget& page, QueryFactory makeQuery);
 
+    /// Keeps `target` equal to the `field` of the last response, and empty after a reset. Calls `changed`
+    /// after each response, failure and reset.
+    template <class Response, class Value>
+    void bind(Value Response::* field, Value& target, const std::function<void()>& changed) {
+        connect(this, &Poller::responseReceived, this,
+                [field, &target, changed](const api::ResponseBody& body) {
+                    if (const auto* response = body.get_if<Response>()) target = response->*field;
+                    changed();
+                });
+        connect(this, &Poller::failed, this, changed);
+        connect(this, &Poller::reset, this, [&target, changed] {
+            target = {};
+            changed();
+        });
+    }
+
     /// Polls now, and periodically from then on.
     void poll();
     /// Discards the previous results and polls again. Call it when the query changes.

@@ -70,7 +70,10 @@ Colors makeDark() {
     return c;
 }
 
-const Colors* current = nullptr;
+Colors& currentColors() {
+    static Colors current = lightColors();
+    return current;
+}
 
 } // namespace
 
@@ -85,11 +88,11 @@ const Colors& darkColors() {
 }
 
 const Colors& colors() {
-    return current ? *current : lightColors();
+    return currentColors();
 }
 
 void setColors(const Colors& colors) {
-    current = &colors;
+    currentColors() = colors;
 }
 
 const AzColors& azColors(int index) {

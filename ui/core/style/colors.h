@@ -42,7 +42,7 @@ struct Colors {
     std::array<AzColors, 4> az; ///< blue, orange, green, purple
 };
 
-/// The colors of the current theme.
+/// The colors of the current theme. A reference into them stays valid, and follows a change of theme.
 const Colors& colors();
 const Colors& lightColors();
 const Colors& darkColors();

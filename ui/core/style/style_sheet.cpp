@@ -77,6 +77,7 @@ QPushButton[kind="quiet"], QToolButton { background: transparent; border: 1px so
 QPushButton[kind="quiet"]:hover, QToolButton:hover { background: $raised; }
 QToolButton:focus { border-color: $accentLine; }
 QPushButton[kind="segment"]:checked { background: $accentTint; color: $accent; border: 1px solid $accentLine; }
+ui--MenuButton, ui--MenuButton[kind="link"], ui--MenuButton[kind="primary"]:focus { padding-right: 28px; }
 QPushButton[kind="dashed"] { background: transparent; border: 1px dashed $textFaint; border-radius: 8px; color: $accent; }
 QPushButton[kind="dashed"]:hover { background: $surface; border-color: $accentLine; }
 QPushButton[kind="dashed"]:focus { border-color: $accentLine; }

@@ -59,6 +59,11 @@ void Banner::progress(const QString& message, const QString& action) {
     display(u"info"_s, message, action, true);
 }
 
+void Banner::setProblem(const QString& problem) {
+    if (std::exchange(problem_, problem) == problem) return;
+    problem.isEmpty() ? hide() : showMessage(Kind::warning, problem);
+}
+
 QString Banner::message() const {
     return message_->text();
 }

@@ -22,6 +22,9 @@ public:
                      std::function<void()> run = {});
     /// Shows a message with a busy indicator.
     void progress(const QString& message, const QString& action = {});
+    /// Shows a lasting warning, or hides the banner if it is empty. Once dismissed, it stays hidden until it
+    /// changes.
+    void setProblem(const QString& problem);
     QString message() const;
 
 signals:
@@ -31,6 +34,7 @@ signals:
 private:
     void display(const QString& kind, const QString& message, const QString& action, bool moving);
 
+    QString problem_;
     QLabel* message_ = nullptr;
     QPushButton* actionButton_ = nullptr;
     QPushButton* closeButton_ = nullptr;

@@ -2,17 +2,21 @@
 
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/widgets/painting.h"
+#include "ui/core/widgets/status_pill.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMetaMethod>
 #include <QRegularExpression>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QSettings>
+#include <QtMath>
 #include <algorithm>
-#include <cmath>
-#include <cstdlib>
+#include <span>
 
 namespace ui {
 
@@ -35,123 +39,128 @@ DataTable::DataTable(const QString& name, QWidget* parent) : QTableView(parent),
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setSectionsMovable(true);
     horizontalHeader()->setMinimumSectionSize(36);
+    setItemDelegate(new PillDelegate(this));
+    measureTimer_.setSingleShot(true);
+    connect(&measureTimer_, &QTimer::timeout, this, &DataTable::measure);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &DataTable::scheduleMeasure);
     connect(this, &QTableView::doubleClicked, this, &DataTable::rowActivated);
 }
 
-void DataTable::setUp(QAbstractItemModel* newModel, Widths widths, bool sortable) {
+void DataTable::setUp(QAbstractItemModel* newModel, bool sortable) {
     setModel(newModel);
     QHeaderView* header = horizontalHeader();
     setSortingEnabled(sortable);
     header->setSortIndicatorShown(sortable);
-    const double scale = fontMetrics().horizontalAdvance(u'0') / 8.0;
-    for (const int width : widths) {
-        const int column = static_cast<int>(columns_.size());
-        const int wanted =
-            std::max(static_cast<int>(std::abs(width) * scale), header->sectionSizeHint(column));
-        header->resizeSection(column, wanted);
-        columns_.push_back({wanted});
-        if (width < 0) {
-            stretchColumn_ = column;
-            minStretchWidth_ = wanted;
-        }
-    }
-    if (!name_.isEmpty()) {
-        restoreColumns();
-        header->viewport()->installEventFilter(this);
-    }
-    connect(header, &QHeaderView::sectionResized, this,
-            [this](int column, int, int width) { onSectionResized(column, width); });
-    if (stretchColumn_ < 0) return;
-    header->setSectionResizeMode(QHeaderView::Interactive);
-    header->setStretchLastSection(false);
-}
-
-void DataTable::onSectionResized(int column, int width) {
-    if (distributingWidth_) return;
-    if (column < static_cast<int>(columns_.size())) {
-        Column& entry = columns_[static_cast<std::size_t>(column)];
-        entry.preferred = width;
-        entry.userSized = entry.userSized || headerPressed_;
-    }
-    if (column != stretchColumn_) distributeWidth();
-}
-
-// QHeaderView::Stretch is not used because it has no minimum width and would clip the column.
-void DataTable::distributeWidth() {
-    if (stretchColumn_ < 0 || distributingWidth_) return;
-    const QScopedValueRollback busy(distributingWidth_, true);
-    if (fitToContents_) resizeFixedColumns();
-    QHeaderView* header = horizontalHeader();
-    const int others = header->length() - header->sectionSize(stretchColumn_);
-    header->resizeSection(stretchColumn_, std::max(minStretchWidth_, viewport()->width() - others));
-}
-
-void DataTable::fitTexts() {
-    fitToContents_ = true;
-    horizontalHeader()->setResizeContentsPrecision(0); // Measure only the visible rows.
-    measureTimer_.setSingleShot(true);
-    measureTimer_.setInterval(200);
-    connect(&measureTimer_, &QTimer::timeout, this, [this] {
-        measure();
+    savedColumns_ = header->count();
+    columns_.resize(static_cast<std::size_t>(savedColumns_));
+    if (!name_.isEmpty()) restoreColumns();
+    header->viewport()->installEventFilter(this);
+    connect(header, &QHeaderView::sectionResized, this, [this](int column, int, int width) {
+        if (distributingWidth_) return;
+        if (!headerPressed_ || column >= std::ssize(columns_)) return scheduleMeasure();
+        columns_[static_cast<std::size_t>(column)].user = width;
         distributeWidth();
     });
-    const auto later = [this] {
-        if (isVisible() && !measureTimer_.isActive()) measureTimer_.start();
-    };
-    connect(model(), &QAbstractItemModel::rowsInserted, this, later);
-    connect(model(), &QAbstractItemModel::dataChanged, this, later);
-    connect(model(), &QAbstractItemModel::modelReset, this, later);
+    connect(header, &QHeaderView::sectionCountChanged, this, &DataTable::measureAgain, Qt::QueuedConnection);
+    connect(newModel, &QAbstractItemModel::modelReset, this, &DataTable::measureAgain);
+    connect(newModel, &QAbstractItemModel::rowsInserted, this, &DataTable::scheduleMeasure);
+    connect(newModel, &QAbstractItemModel::rowsRemoved, this, &DataTable::scheduleMeasure);
+    connect(newModel, &QAbstractItemModel::dataChanged, this, &DataTable::scheduleMeasure);
+    connect(newModel, &QAbstractItemModel::layoutChanged, this, &DataTable::scheduleMeasure);
 }
 
-/// Measured widths only grow until the table is resized, so columns do not jitter as numbers change.
+void DataTable::scheduleMeasure() {
+    if (isVisible() && !measureTimer_.isActive())
+        measureTimer_.start(static_cast<int>(nextMeasure_.remainingTime()));
+}
+
+void DataTable::measureAgain() {
+    for (Column& column : columns_) column = {.user = column.user};
+    measured_.clear();
+    measure();
+}
+
 void DataTable::measure() {
-    if (!fitToContents_ || !isVisible()) return;
-    for (std::size_t i = 0; i < columns_.size(); ++i) {
-        const int column = static_cast<int>(i);
-        const int maxWidth =
-            column == stretchColumn_ ? QWIDGETSIZE_MAX : 45 * fontMetrics().averageCharWidth();
-        const int wanted = std::max(std::min(maxWidth, sizeHintForColumn(column) + 1),
-                                    horizontalHeader()->sectionSizeHint(column));
-        columns_[i].need = std::max(columns_[i].need, wanted);
-    }
+    if (!model() || !isVisible()) return;
+    nextMeasure_.setRemainingTime(200);
+    columns_.resize(static_cast<std::size_t>(horizontalHeader()->count()));
+    if (measured_.size() > 10'000) measured_.clear();
+    const int first = std::max(0, rowAt(0));
+    const int screenful = viewport()->height() / verticalHeader()->defaultSectionSize() + 2;
+    for (int row = first; row < std::min(model()->rowCount(), first + screenful); ++row)
+        for (int column = 0; column < std::ssize(columns_); ++column)
+            if (!isColumnHidden(column)) measureCell(model()->index(row, column));
+    distributeWidth();
 }
 
-void DataTable::resizeFixedColumns() {
-    int preferredTotal = 0, spare = 0;
-    const auto give = [](const Column& entry) {
-        return entry.userSized ? 0 : std::max(0, entry.preferred - entry.need);
+void DataTable::measureCell(const QModelIndex& cell) {
+    constexpr qsizetype max_measured_length = 400, max_time_length = 28;
+    const QString text = cell.data().toString();
+    const std::size_t hash = qHashMulti(0, cell.column(), text, cell.data(pillNoteRole).toString());
+    // The size that a column's own delegate needs can change while the text does not.
+    if (measured_.contains(hash) && !itemDelegateForColumn(cell.column())) return;
+    measured_.insert(hash);
+    const int width = text.size() > max_measured_length
+                          ? max_measured_length * fontMetrics().averageCharWidth()
+                          : sizeHintForIndex(cell).width() + 2;
+    Column& column = columns_[static_cast<std::size_t>(cell.column())];
+    column.content = std::max(column.content, width);
+    if (cell.data(pillRole).isValid())
+        column.minimum = std::max(column.minimum, std::min(width, qCeil(badgeWidth(text)) + 14));
+    else if (!text.isEmpty() && text.size() <= max_time_length && text.front().isDigit())
+        column.minimum = std::max(column.minimum, width);
+}
+
+void DataTable::distributeWidth() {
+    if (distributingWidth_) return;
+    const QScopedValueRollback busy(distributingWidth_, true);
+    QHeaderView* header = horizontalHeader();
+    struct Range {
+        int column, least, most;
     };
-    for (std::size_t i = 0; i < columns_.size(); ++i) {
-        if (static_cast<int>(i) == stretchColumn_) continue;
-        preferredTotal += columns_[i].preferred;
-        spare += give(columns_[i]);
+    std::vector<Range> ranges;
+    int available = viewport()->width(), wanted = 0;
+    const int readable = 12 * fontMetrics().horizontalAdvance(u'0');
+    for (int column = 0; column < static_cast<int>(columns_.size()); ++column) {
+        if (isColumnHidden(column)) continue;
+        const Column& it = columns_[static_cast<std::size_t>(column)];
+        if (it.user > 0) {
+            header->resizeSection(column, it.user);
+            available -= it.user;
+            continue;
+        }
+        const int least =
+            std::max({header->sectionSizeHint(column), it.minimum, std::min(it.content, readable)});
+        wanted += ranges.emplace_back(Range{column, least, std::max(least, it.content)}).most;
     }
-    const Column& stretch = columns_[static_cast<std::size_t>(stretchColumn_)];
-    int left = viewport()->width() - preferredTotal - std::max(minStretchWidth_, stretch.need);
-    const double part =
-        left >= 0 || stretch.need == 0 ? 0 : std::min(1.0, -double(left) / std::max(1, spare));
-    for (std::size_t i = 0; i < columns_.size(); ++i) {
-        const Column& entry = columns_[i];
-        if (static_cast<int>(i) == stretchColumn_) continue;
-        const int given = static_cast<int>(std::ceil(give(entry) * part));
-        const int taken =
-            entry.userSized ? 0 : std::clamp(entry.need - entry.preferred, 0, std::max(0, left));
-        left -= taken;
-        horizontalHeader()->resizeSection(static_cast<int>(i), entry.preferred - given + taken);
+    // Finds the largest limit on a column's width at which all columns fit.
+    const auto totalAt = [&ranges](int limit) {
+        int total = 0;
+        for (const Range& it : ranges) total += std::clamp(limit, it.least, it.most);
+        return total;
+    };
+    int limit = 0;
+    for (int step = 1 << 12; step > 0; step /= 2)
+        if (totalAt(limit + step) <= available) limit += step;
+    int spare = std::max(0, available - totalAt(limit));
+    const bool stretches = std::ranges::count(ranges, stretchColumn_, &Range::column) > 0;
+    for (const Range& it : ranges) {
+        const int share = !stretches ? spare * it.most / wanted : it.column == stretchColumn_ ? spare : 0;
+        header->resizeSection(it.column, std::clamp(limit, it.least, it.most) + share);
+        spare -= share;
+        wanted -= it.most;
     }
 }
 
 void DataTable::resizeEvent(QResizeEvent* event) {
     QTableView::resizeEvent(event);
-    for (Column& column : columns_) column.need = 0;
-    measure();
-    distributeWidth();
+    event->size().width() == event->oldSize().width() || distributingWidth_ ? scheduleMeasure()
+                                                                            : measureAgain();
 }
 
 void DataTable::showEvent(QShowEvent* event) {
     QTableView::showEvent(event);
-    measure();
-    if (fitToContents_) distributeWidth();
+    measureAgain();
 }
 
 bool DataTable::eventFilter(QObject* watched, QEvent* event) {
@@ -163,7 +172,7 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
         if (type == QEvent::MouseButtonRelease)
             QTimer::singleShot(0, this, [this] {
                 headerPressed_ = false;
-                saveColumns();
+                if (!name_.isEmpty()) saveColumns();
             });
     }
     return QTableView::eventFilter(watched, event);
@@ -172,9 +181,10 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
 // Saves immediately rather than on destruction, because the model may be destroyed before the table.
 void DataTable::saveColumns() const {
     const QHeaderView* header = horizontalHeader();
-    const int count = static_cast<int>(columns_.size());
+    const int count = std::min(savedColumns_, static_cast<int>(columns_.size()));
     QStringList widths, order;
-    for (const Column& column : columns_) widths << QString::number(column.userSized ? column.preferred : 0);
+    for (const Column& column : std::span(columns_).first(static_cast<std::size_t>(count)))
+        widths << QString::number(column.user);
     for (int place = 0; place < header->count(); ++place)
         if (const int column = header->logicalIndex(place); column < count) order << QString::number(column);
     QSettings settings;
@@ -194,49 +204,14 @@ void DataTable::restoreColumns() {
     if (widths.size() != static_cast<qsizetype>(columns_.size()) || order.size() != widths.size()) return;
     QHeaderView* header = horizontalHeader();
     for (int column = 0; column < widths.size(); ++column) {
-        const int width = widths[column].toInt();
         const int from = header->visualIndex(order[column].toInt());
         if (from >= 0) header->moveSection(from, column);
-        if (width <= 0) continue;
-        header->resizeSection(column, width);
-        columns_[static_cast<std::size_t>(column)] = {header->sectionSize(column), 0, true};
+        columns_[static_cast<std::size_t>(column)].user = std::max(0, widths[column].toInt());
     }
     const int sorted = settings.value("sorted"_L1, -1).toInt();
     if (!isSortingEnabled() || sorted < 0 || sorted >= widths.size()) return;
     header->setSortIndicator(sorted, settings.value("descending"_L1).toBool() ? Qt::DescendingOrder
                                                                               : Qt::AscendingOrder);
-}
-
-void DataTable::fit(int column, const QString& text) {
-    ensurePolished();
-    QStyleOptionViewItem option;
-    initViewItemOption(&option);
-    option.features |= QStyleOptionViewItem::HasDisplay;
-    option.text = text;
-    const int wanted = style()->sizeFromContents(QStyle::CT_ItemViewItem, &option, {}, this).width() + 1;
-    horizontalHeader()->resizeSection(column, std::max(wanted, columnWidth(column)));
-}
-
-void DataTable::fitFirst(int column) {
-    const auto widen = [this, column] {
-        const int wanted = sizeHintForIndex(model()->index(0, column)).width() + 1;
-        if (wanted > columnWidth(column)) horizontalHeader()->resizeSection(column, wanted);
-    };
-    connect(model(), &QAbstractItemModel::rowsInserted, this, widen);
-    widen();
-}
-
-void DataTable::growWithCells(int column, int characters) {
-    const auto widen = [this, column, characters](const QModelIndex&, int first, int last) {
-        constexpr int max_measured_rows = 50; // The number of rows measured in a large insertion.
-        int wanted = columnWidth(column);
-        for (int row = std::max(first, last - max_measured_rows); row <= last; ++row)
-            wanted = std::max(wanted, sizeHintForIndex(model()->index(row, column)).width() + 1);
-        wanted = std::min(wanted, characters * fontMetrics().averageCharWidth());
-        if (wanted > columnWidth(column)) horizontalHeader()->resizeSection(column, wanted);
-    };
-    connect(model(), &QAbstractItemModel::rowsInserted, this, widen);
-    widen({}, 0, model()->rowCount() - 1);
 }
 
 QByteArray DataTable::csv() const {
@@ -257,6 +232,15 @@ QByteArray DataTable::csv() const {
     return all;
 }
 
+void DataTable::copy() {
+    if (isSignalConnected(QMetaMethod::fromSignal(&DataTable::copyRequested))) return emit copyRequested();
+    QMap<int, QStringList> rows;
+    for (const QModelIndex& cell : selectedIndexes()) rows[cell.row()] << cell.data().toString();
+    QStringList lines;
+    for (const QStringList& cells : std::as_const(rows)) lines << cells.join(u'\t');
+    if (!lines.isEmpty()) QGuiApplication::clipboard()->setText(lines.join(u'\n'));
+}
+
 void DataTable::keyPressEvent(QKeyEvent* event) {
     if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && currentIndex().isValid()) {
         // If rows cannot be activated, leave Enter to the dialog.
@@ -265,6 +249,7 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
         return;
     }
     if (event->matches(QKeySequence::Copy)) return copy();
+    if (event->matches(QKeySequence::Delete)) emit deleteRequested();
     QTableView::keyPressEvent(event);
 }
 

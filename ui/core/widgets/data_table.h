@@ -1,7 +1,14 @@
 #pragma once
 // The standard table view: row selection, uniform row height, no grid and persistent column settings. Enter
-// and double click activate a row, and Ctrl+C emits copyRequested(). UI thread.
+// and double click activate a row. UI thread.
+//
+// Column widths follow the cells that have been on screen, so their cost does not depend on the row count.
+// They only grow until the table is resized or reset, so changing numbers do not move them. Spare width is
+// shared in proportion. If width is short, the widest texts are cut first, and numbers, times and pills
+// never. A delegate that paints more than the text must implement sizeHint().
 
+#include <QDeadlineTimer>
+#include <QSet>
 #include <QTableView>
 #include <QTimer>
 #include <initializer_list>
@@ -12,36 +19,34 @@ namespace ui {
 class DataTable : public QTableView {
     Q_OBJECT
 public:
-    /// Column widths, never less than the header's. A negative value is a minimum for the column that
-    /// stretches.
+    /// Obsolete: the values are ignored.
     using Widths = std::initializer_list<int>;
 
     /// `name` is the settings key for column widths, order and sorting. If it is empty, nothing is stored.
     explicit DataTable(const QString& name, QWidget* parent = nullptr);
 
-    /// Sets the model and columns. Call it once. With `sortable`, clicking a header sorts.
-    void setUp(QAbstractItemModel* model, Widths widths, bool sortable);
-    /// After setUp(): the column is at least as wide as this text in the font that paints it.
-    void fit(int column, const QString& text);
-    /// After setUp(): the column is always at least as wide as its first cell. In a sorted time column,
-    /// that is the cell most likely to include a date.
-    void fitFirst(int column);
-    /// After setUp(): the column grows with its cells, up to `characters` wide.
-    void growWithCells(int column, int characters);
-    /// After setUp(): if the stretch column elides text, the other columns give up their unused width. If
-    /// there is spare width, they grow to fit their own text.
-    void fitTexts();
+    /// Sets the model. Call it once. With `sortable`, clicking a header sorts.
+    void setUp(QAbstractItemModel* model, bool sortable);
+    /// Gives all spare width to this column.
+    void setStretchColumn(int column) { stretchColumn_ = column; }
+    void setUp(QAbstractItemModel* model, Widths, bool sortable) { setUp(model, sortable); }
+    void fit(int, const QString&) {}
+    void fitFirst(int) {}
+    void growWithCells(int, int) {}
+    void fitTexts() {}
     /// The table as RFC 4180 CSV with a header line, sorted and filtered as displayed.
     QByteArray csv() const;
     /// The model's current row, or -1 if there is none.
     int currentRow() const { return currentIndex().isValid() ? currentIndex().row() : -1; }
 
 public slots:
-    /// Handles Edit > Copy while the table has the focus.
-    void copy() { emit copyRequested(); }
+    /// Handles Ctrl+C and Edit > Copy. It copies the selected rows, unless copyRequested() is connected.
+    void copy();
 
 signals:
     void copyRequested();
+    /// The Delete key was pressed.
+    void deleteRequested();
     void rowActivated(const QModelIndex& index);
 
 protected:
@@ -51,27 +56,30 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// Widths in pixels.
     struct Column {
-        int preferred = 0;      ///< The width when there is enough space.
-        int need = 0;           ///< The width of its widest text so far.
-        bool userSized = false; ///< The user set this width.
+        int content = 0; ///< The widest cell so far.
+        int minimum = 0; ///< The widest cell that must not be cut.
+        int user = 0;    ///< Set by the user, or 0.
     };
 
-    void distributeWidth();
-    void resizeFixedColumns();
+    void scheduleMeasure();
     void measure();
-    void onSectionResized(int column, int width);
+    void measureCell(const QModelIndex& cell);
+    void measureAgain();
+    void distributeWidth();
     void saveColumns() const;
     void restoreColumns();
 
     QString name_;
-    int stretchColumn_ = -1;      ///< The index of the stretch column.
-    int minStretchWidth_ = 0;     ///< Its minimum width.
-    std::vector<Column> columns_; ///< The columns that existed at setUp().
-    bool fitToContents_ = false;
-    bool distributingWidth_ = false; ///< True while distributeWidth() is running.
-    bool headerPressed_ = false;     ///< The user is pressing or dragging the header.
+    std::vector<Column> columns_;
+    int savedColumns_ = 0; ///< The columns that existed at setUp(). Later ones are not saved.
+    int stretchColumn_ = -1;
+    QSet<std::size_t> measured_; ///< Hashes of the texts that `columns_` accounts for.
+    bool distributingWidth_ = false;
+    bool headerPressed_ = false; ///< The user is pressing or dragging the header.
     QTimer measureTimer_;
+    QDeadlineTimer nextMeasure_;
 };
 
 } // namespace ui

@@ -54,8 +54,12 @@ EmptyState::EmptyState(QWidget* parent) : QWidget(parent) {
     column->addLayout(buttons);
     column->addStretch(3);
 
-    connect(button_, &QPushButton::clicked, this, &EmptyState::triggered);
-    connect(secondButton_, &QPushButton::clicked, this, &EmptyState::secondTriggered);
+    // The callbacks are copied, because they may replace themselves.
+    connect(button_, &QPushButton::clicked, this,
+            [this] { run_ ? std::function(run_)() : emit triggered(); });
+    connect(secondButton_, &QPushButton::clicked, this,
+            [this] { runSecond_ ? std::function(runSecond_)() : emit secondTriggered(); });
+    for (QPushButton* button : {button_, secondButton_}) button->hide();
     connect(&style::Theme::instance(), &style::Theme::changed, this, &EmptyState::drawIcon);
 }
 
@@ -67,6 +71,7 @@ EmptyState::EmptyState(const QString& icon, const QString& title, const QString&
 
 void EmptyState::set(const QString& icon, const QString& title, const QString& message, const QString& action,
                      const QString& second) {
+    run_ = runSecond_ = nullptr;
     iconName_ = icon;
     title_->setText(title);
     message_->setText(message);
@@ -79,6 +84,18 @@ void EmptyState::set(const QString& icon, const QString& title, const QString& m
     setAccessibleDescription(message);
     drawIcon();
     fitHeight();
+}
+
+void EmptyState::offer(const QString& icon, const QString& title, const QString& message,
+                       const QString& action, std::function<void()> run) {
+    set(icon, title, message, action);
+    run_ = std::move(run);
+}
+
+void EmptyState::offerSecond(const QString& action, std::function<void()> run) {
+    secondButton_->setText(action);
+    secondButton_->setVisible(!action.isEmpty());
+    runSecond_ = std::move(run);
 }
 
 void EmptyState::setCompact() {

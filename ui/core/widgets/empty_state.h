@@ -2,6 +2,7 @@
 // The placeholder for an empty list: an icon, a title, a message and a button for the next step. UI thread.
 
 #include <QWidget>
+#include <functional>
 
 class QHBoxLayout;
 class QLabel;
@@ -19,6 +20,11 @@ public:
 
     void set(const QString& icon, const QString& title, const QString& message, const QString& action,
              const QString& second = {});
+    /// Like set(), but the button calls `run` instead of emitting triggered().
+    void offer(const QString& icon, const QString& title, const QString& message = {},
+               const QString& action = {}, std::function<void()> run = {});
+    /// Adds a plain button to the last offer().
+    void offerSecond(const QString& action, std::function<void()> run);
     /// Always hides the icon. Otherwise it is hidden only when the widget is too short.
     void setCompact();
     QPushButton* button() { return button_; }
@@ -42,6 +48,7 @@ private:
     QLabel* message_ = nullptr;
     QPushButton* button_ = nullptr;
     QPushButton* secondButton_ = nullptr;
+    std::function<void()> run_, runSecond_;
     bool compact_ = false;
     bool reducedHeight_ = false;
 };

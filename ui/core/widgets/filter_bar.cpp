@@ -4,19 +4,54 @@
 
 #include <QBoxLayout>
 #include <QButtonGroup>
-#include <QLineEdit>
+#include <QDialog>
+#include <QKeyEvent>
 #include <QPushButton>
+#include <QShortcut>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
+FilterEdit::FilterEdit(const QString& name, QWidget* parent) : QLineEdit(parent) {
+    setPlaceholderText(u"%1 (Ctrl+F)"_s.arg(name));
+    setAccessibleName(name);
+    setClearButtonEnabled(true);
+    setMaximumWidth(320);
+    // The main window's Edit > Find does not reach a dialog.
+    if (qobject_cast<QDialog*>(window()))
+        new QShortcut(QKeySequence::Find, this, this, &FilterEdit::activate);
+}
+
+void FilterEdit::activate() {
+    setFocus(Qt::ShortcutFocusReason);
+    selectAll();
+}
+
+// An empty field leaves Escape to the page or dialog.
+bool FilterEdit::event(QEvent* event) {
+    const bool isKey = event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride;
+    if (!isKey || static_cast<QKeyEvent*>(event)->key() != Qt::Key_Escape || text().isEmpty())
+        return QLineEdit::event(event);
+    if (event->type() == QEvent::KeyPress) clear();
+    event->accept();
+    return true;
+}
+
+QBoxLayout* filterBar(QLineEdit* filter, std::initializer_list<QWidget*> options,
+                      std::initializer_list<QWidget*> actions) {
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(filter, 1);
+    for (QWidget* widget : options) row->addWidget(widget);
+    row->addStretch();
+    for (QWidget* widget : actions) row->addWidget(widget);
+    return row;
+}
+
 QLineEdit* makeFilterLine(const QString& placeholder, const QString& name, QWidget* parent) {
-    auto* line = new QLineEdit(parent);
+    auto* line = new FilterEdit(name, parent);
     line->setPlaceholderText(placeholder);
-    line->setAccessibleName(name);
-    line->setClearButtonEnabled(true);
-    line->setMaximumWidth(380);
     return line;
 }
 

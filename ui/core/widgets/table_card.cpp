@@ -1,57 +1,101 @@
 #include "ui/core/widgets/table_card.h"
 
+#include "ui/core/style/theme.h"
+
 #include <QBoxLayout>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHeaderView>
+#include <QLabel>
 #include <QScrollBar>
 #include <QStackedWidget>
 
 namespace ui {
 
+using namespace Qt::StringLiterals;
+
 TableCard::TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
-                     DataTable::Widths widths, QWidget* parent)
-    : Card(parent), model_(std::move(columns)), stack_(new QStackedWidget(this)),
-      table_(new DataTable(name, stack_)), emptyState_(new EmptyState(stack_)) {
-    setObjectName(name);
+                     QWidget* parent)
+    : Card(parent), model_(std::move(columns)) {
     sortProxy_.setSourceModel(&model_);
     sortProxy_.setSortRole(LinesModel::sortRole);
     sortProxy_.setFilterKeyColumn(-1);
     sortProxy_.setFilterCaseSensitivity(Qt::CaseInsensitive);
+    sortProxy_.setSortCaseSensitivity(Qt::CaseInsensitive);
+    setUp(name, title, sortProxy_, 0);
+}
+
+TableCard::TableCard(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn,
+                     QWidget* parent)
+    : Card(parent), model_({}) {
+    setUp(name, title, model, sortColumn);
+}
+
+void TableCard::setUp(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn) {
+    setObjectName(name);
+    stack_ = new QStackedWidget(this);
+    stack_->addWidget(emptyState_ = new EmptyState(stack_));
+    stack_->addWidget(table_ = new DataTable(name, stack_));
     table_->setAccessibleName(title);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&sortProxy_, widths, true);
+    table_->horizontalHeader()->setSortIndicator(sortColumn, Qt::AscendingOrder);
+    table_->setUp(&model, true);
     // The default order need not be alphabetical, so hide the sort indicator until the user sorts.
     QHeaderView* header = table_->horizontalHeader();
     header->setSortIndicatorShown(header->sortIndicatorSection() != 0 ||
                                   header->sortIndicatorOrder() != Qt::AscendingOrder);
     connect(header, &QHeaderView::sortIndicatorChanged, header,
             [header] { header->setSortIndicatorShown(true); });
-    table_->fitTexts();
     // Queued, because a receiver may set new rows while the model is still changing.
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &TableCard::selectionChanged, Qt::QueuedConnection);
-    connect(table_, &DataTable::copyRequested, this, [this] {
-        QStringList cells;
-        for (const QModelIndex& cell : table_->selectionModel()->selectedIndexes())
-            cells << cell.data().toString();
-        if (!cells.isEmpty()) QGuiApplication::clipboard()->setText(cells.join(u'\t'));
-    });
-    stack_->addWidget(emptyState_);
-    stack_->addWidget(table_);
+    connect(&model, &QAbstractItemModel::rowsInserted, this, &TableCard::showTableOrPlaceholder);
+    connect(&model, &QAbstractItemModel::rowsRemoved, this, &TableCard::showTableOrPlaceholder);
+    connect(&model, &QAbstractItemModel::modelReset, this, &TableCard::showTableOrPlaceholder);
+    connect(&model, &QAbstractItemModel::layoutChanged, this, &TableCard::showTableOrPlaceholder);
     body()->setContentsMargins(1, 4, 1, 4);
     body()->addWidget(stack_);
+    showTableOrPlaceholder();
+}
+
+void TableCard::onActivated(std::function<void(const QString& key)> run) {
+    connect(table_, &DataTable::rowActivated, this,
+            [run = std::move(run)](const QModelIndex& at) { run(at.data(LinesModel::keyRole).toString()); });
+}
+
+void TableCard::showTitle() {
+    auto* label = new QLabel(table_->accessibleName(), this);
+    style::styleLabel(label, style::Text::title);
+    label->setContentsMargins(8, 6, 8, 0);
+    body()->setSpacing(2);
+    body()->insertWidget(0, label);
+}
+
+void TableCard::showTableOrPlaceholder() {
+    if (table_->model()->rowCount() > 0) return stack_->setCurrentWidget(table_);
+    if (!filterField_ || count() == 0) return stack_->setCurrentWidget(emptyState_);
+    if (!noMatches_) stack_->addWidget(noMatches_ = new EmptyState(stack_));
+    noMatches_->offer(u"search"_s, tr("Nothing matches “%1”").arg(filterField_->text().left(100)), {},
+                      tr("Clear the filter"), [this] { filterField_->clear(); });
+    stack_->setCurrentWidget(noMatches_);
+}
+
+void TableCard::setFilter(QLineEdit* field, int column) {
+    filterField_ = field;
+    sortProxy_.setFilterKeyColumn(column);
+    connect(field, &QLineEdit::textChanged, this, &TableCard::filter);
+}
+
+void TableCard::ensureSelection() {
+    if (!table_->selectionModel()->hasSelection()) table_->setCurrentIndex(table_->model()->index(0, 0));
 }
 
 void TableCard::set(std::vector<Line> lines) {
     model_.set(std::move(lines));
-    stack_->setCurrentIndex(sortProxy_.rowCount() > 0);
+    showTableOrPlaceholder();
 }
 
 void TableCard::filter(const QString& text) {
-    sortProxy_.setFilterFixedString(text);
-    stack_->setCurrentIndex(sortProxy_.rowCount() > 0);
+    sortProxy_.setFilterFixedString(text.trimmed());
+    showTableOrPlaceholder();
 }
 
 QString TableCard::key() const {

@@ -5,6 +5,7 @@
 #include "ui/core/widgets/card.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/filter_bar.h"
 
 #include <QSortFilterProxyModel>
 
@@ -17,15 +18,32 @@ class TableCard : public Card {
 public:
     /// `name` is the DataTable's settings key. `title` is the accessible name.
     TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
-              DataTable::Widths widths, QWidget* parent);
+              QWidget* parent);
+    TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
+              DataTable::Widths, QWidget* parent)
+        : TableCard(name, title, std::move(columns), parent) {}
+    /// Shows a model that sorts and filters itself, so set() and the filters do not apply.
+    TableCard(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn,
+              QWidget* parent);
 
+    /// Shows the title above the table.
+    void showTitle();
     /// As LinesModel::set.
     void set(std::vector<Line> lines);
-    /// Shows only the rows that contain `text` in some cell.
+    /// Shows only the rows that contain the field's text in `column`, or by default in any cell. If that
+    /// hides all rows, the card says so instead of showing empty().
+    void setFilter(QLineEdit* field, int column = -1);
+    /// The same without a field.
     void filter(const QString& text);
+    /// The number of lines, including those that the filter hides.
+    int count() const { return model_.rowCount(); }
     /// The key of the selected row, or an empty string.
     QString key() const;
     void select(const QString& key);
+    /// Selects the first row if none is selected.
+    void ensureSelection();
+    /// Calls `run` on Enter or a double click.
+    void onActivated(std::function<void(const QString& key)> run);
     /// Whether the table is scrolled to the end.
     bool isAtEnd() const;
     DataTable& table() { return *table_; }
@@ -35,11 +53,16 @@ signals:
     void selectionChanged();
 
 private:
+    void setUp(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn);
+    void showTableOrPlaceholder();
+
     LinesModel model_;
     QSortFilterProxyModel sortProxy_;
     QStackedWidget* stack_;
     DataTable* table_;
     EmptyState* emptyState_;
+    QLineEdit* filterField_ = nullptr;
+    EmptyState* noMatches_ = nullptr; ///< Created when it is first needed.
 };
 
 } // namespace ui

@@ -87,10 +87,6 @@ GuideWindow::GuideWindow(QWidget* parent)
         QTreeWidgetItem* next = list_->currentItem() ? list_->itemBelow(list_->currentItem()) : nullptr;
         list_->setCurrentItem(next ? next : list_->topLevelItem(0));
     });
-    connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, this, [this] {
-        search_->setFocus();
-        search_->selectAll();
-    });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &GuideWindow::updateIcons);
 }
 

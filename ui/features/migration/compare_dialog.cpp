@@ -55,8 +55,6 @@ CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidge
         });
     }
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, this, &CompareDialog::refresh);
-    connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, this,
-            [this] { filter_->setFocus(); });
     resizeInCharacters(this, 144, 38);
     if (current) sides_[0].picker->selectCluster(*current);
     sides_[1].picker->selectAnotherCluster(current);

@@ -109,11 +109,4 @@ QPlainTextEdit* makeCodeEdit(const QString& name, QWidget* parent) {
     return edit;
 }
 
-QVBoxLayout* beginTab(QWidget* tab) {
-    auto* column = new QVBoxLayout(tab);
-    column->setContentsMargins(0, 10, 0, 0);
-    column->setSpacing(8);
-    return column;
-}
-
 } // namespace ui

@@ -102,7 +102,5 @@ LineCell timeCell(qint64 ms);
 QString moneyText(const aws::Member<double>& dollars);
 /// A monospace editor in which Tab moves the focus.
 QPlainTextEdit* makeCodeEdit(const QString& name, QWidget* parent);
-/// Creates the vertical layout of a tab.
-QVBoxLayout* beginTab(QWidget* tab);
 
 } // namespace ui
