@@ -194,9 +194,9 @@ void deleteTopic(Fixture& f) {
 }
 
 void timelineSnapshotScene(Fixture& f) {
-    clusterWithIsolatedAz(f).go(u"timeline"_s);
+    clusterWithIsolatedAz(f);
     settle(f);
-    selectRow(f, 0);
+    ui::showPanelTab(&f.window(), u"timeline"_s, {u"0"_s});
 }
 
 void transactions(Fixture& f) {
@@ -388,7 +388,11 @@ std::vector<Scene> pageScenes() {
         {"partitions-worst", [](Fixture& f) { degradedCluster(f).go(u"partitions"_s); }},
         {"partitions-broker",
          [](Fixture& f) { degradedCluster(f).go(u"partitions"_s, {u"broker"_s, u"2"_s}); }},
-        {"timeline", [](Fixture& f) { clusterWithIsolatedAz(f).go(u"timeline"_s); }},
+        {"timeline",
+         [](Fixture& f) {
+             clusterWithIsolatedAz(f);
+             ui::showPanelTab(&f.window(), u"timeline"_s);
+         }},
         {"timeline-past", timelineSnapshotScene},
         {"fidelity",
          [](Fixture& f) {
@@ -519,7 +523,7 @@ std::vector<Scene> dialogScenes() {
              settle(f);
              selectRow(f, 7);
          }},
-        {"dock-log", [](Fixture& f) { showDock(f, busyCluster(f), "log.show"); }},
+        {"logs-program", [](Fixture& f) { busyCluster(f).run(u"log.show"_s); }},
         {"dialog-new-cluster", [](Fixture& f) { f.window().newCluster(); }},
         {"dialog-new-cluster-6",
          [](Fixture& f) {

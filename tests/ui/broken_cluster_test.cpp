@@ -200,9 +200,9 @@ private slots:
     void selecting_a_timeline_event_shows_its_snapshot() {
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
-        f.cluster.go(u"timeline"_s);
+        ui::showPanelTab(&f.window(), u"timeline"_s);
         f.settle();
-        QTRY_VERIFY(f.visibleText().contains(u"Timeline"_s));
+        f.named<QPushButton>(u"timelineDetails"_s)->click();
         auto* axis = f.named<QWidget>(u"timelineAxis"_s);
         QVERIFY(axis);
         QTest::keyClick(axis, Qt::Key_Left);

@@ -3,6 +3,7 @@
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/models/log_source.h"
 #include "ui/core/widgets/hex_view.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/dashboards/alarm_dialog.h"
@@ -11,11 +12,12 @@
 #include "ui/features/home/stat_strip.h"
 #include "ui/features/inspector/log_segments_page.h"
 #include "ui/features/timeline/logs_page.h"
-#include "ui/features/timeline/timeline_page.h"
+#include "ui/features/timeline/timeline_panel.h"
 #include "ui/shell/background.h"
 #include "ui/shell/help/tour.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QDialog>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -158,7 +160,7 @@ private slots:
 
     void a_failed_log_search_does_not_show_the_lines_of_the_previous_one() {
         rig::Context context;
-        ui::LogsPage page(*context.cluster);
+        ui::LogsPage page(&*context.cluster);
         page.show();
         const QAbstractItemModel* lines = page.findChild<ui::TableCard*>()->table().model();
         const auto lastTicket = [&] { return context.session->submitted.back().first; };
@@ -168,6 +170,47 @@ private slots:
         context.answer(lastTicket(),
                        api::Failed{kafka::ErrorCode::kafka_storage_error, "The store is locked."});
         QCOMPARE(lines->rowCount(), 0);
+    }
+
+    void the_logs_page_has_the_log_of_the_program_with_and_without_a_cluster() {
+        const auto log = [](base::log::Level level, const char* text) {
+            ui::LogSource::instance().put({1'700'000'000'000, level, "net", "", text});
+        };
+        log(base::log::Level::info, "first line");
+        support::WindowFixture f;
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+        QTest::keyClick(&f.window(), Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+        ui::DataTable& table = f.find<ui::TableCard>("logs")->table();
+        QTRY_COMPARE(table.model()->rowCount(), 1);
+        QVERIFY(table.model()->index(0, 0).data().toString().startsWith(u"2023-11-"_s));
+        log(base::log::Level::warn, "second line");
+        QTRY_COMPARE(table.model()->rowCount(), 2);
+        table.selectAll();
+        table.copy();
+        QVERIFY(QGuiApplication::clipboard()->text().section(u'\n', 0, 0).endsWith(u"\tfirst line"_s));
+        QVERIFY(QGuiApplication::clipboard()->text().section(u'\n', 1).endsWith(u"\tsecond line"_s));
+        f.find<QAbstractButton>("clearLog")->click();
+        QCOMPARE(table.model()->rowCount(), 0);
+
+        f.openRunning().run(u"log.show"_s);
+        QCOMPARE(f.window().navigator().current().page, u"logs"_s);
+        const auto pages = f.window().findChildren<ui::LogsPage*>();
+        const ui::LogsPage* page = *std::ranges::find_if(pages, &QWidget::isVisible);
+        page->findChild<QLineEdit*>()->setText(u"SECOND"_s);
+        const QByteArray shown = page->findChild<ui::TableCard*>()->table().csv();
+        QVERIFY(shown.contains("second line") && !shown.contains("first line"));
+    }
+
+    void the_log_of_the_program_is_bounded_and_can_be_read_in_steps() {
+        ui::LogSource source;
+        for (int i = 1; i <= 12'000; ++i)
+            source.put({i, base::log::Level::info, "net", "", std::to_string(i)});
+        const api::LogsResponse all = source.read({.limit = 20'000});
+        QCOMPARE(all.events.size(), ui::LogSource::backlog);
+        source.put({1, base::log::Level::warn, "raft", "", "last"});
+        QCOMPARE(source.read({.after = all.last}).events.size(), 1U);
+        QCOMPARE(source.read({.level = base::log::Level::warn}).events.size(), 1U);
+        QCOMPARE(source.read({.category = "raft"}).events.size(), 1U);
     }
 
     void a_firing_alarm_is_listed_first_notifies_and_is_restored_by_undo() {
@@ -225,7 +268,7 @@ private slots:
         MonitoringFixture f(u"logs"_s);
         f.select("logs", 3);
         f.press("showInTimeline");
-        QTRY_VERIFY(f.window().findChild<ui::TimelinePage*>()->pastMs() > 0);
+        QTRY_VERIFY(f.window().findChild<ui::TimelinePanel*>()->pastMs() > 0);
     }
 
     void log_segments_shows_compaction_results_and_reads_the_chosen_segment() {

@@ -174,7 +174,7 @@ private slots:
         QTRY_VERIFY(f.window().panel().height() > 4 * collapsed);
         f.renewWindow();
         QVERIFY(f.window().panel().isExpanded());
-        QCOMPARE(f.window().panel().currentPane(), u"timeline_dock"_s);
+        QCOMPARE(f.window().panel().currentPane(), u"timeline"_s);
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.cluster.run(u"produce.show"_s);
         QVERIFY(f.hasFocusIn(f.window().panel()));
@@ -210,7 +210,7 @@ private slots:
             return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
         };
         for (const bool selected : {false, true})
-            for (const QString& tab : {u"problems"_s, u"timeline_dock"_s, u"produce"_s}) {
+            for (const QString& tab : {u"problems"_s, u"timeline"_s, u"produce"_s}) {
                 if (selected) table->setCurrentIndex(table->model()->index(0, 0));
                 f.window().panel().reveal(tab);
                 support::settle(f);

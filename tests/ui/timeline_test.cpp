@@ -5,8 +5,10 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/features/timeline/timeline_page.h"
+#include "ui/features/timeline/timeline_panel.h"
+#include "ui/shell/bottom_panel.h"
 
+#include <QAbstractButton>
 #include <QDateTime>
 #include <QTableView>
 
@@ -51,7 +53,7 @@ private slots:
         cluster.bridge().drainNow();
         cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 2}});
         cluster.bridge().drainNow();
-        cluster.go(u"timeline"_s);
+        ui::showPanelTab(&f.window(), u"timeline"_s);
         QCoreApplication::processEvents();
         int seen = 0;
         for (QTableView* table : f.window().findChildren<QTableView*>()) {
@@ -68,15 +70,34 @@ private slots:
         }
         QVERIFY(seen > 0);
     }
-    void the_dock_has_an_empty_state() {
+    void the_timeline_has_an_empty_state() {
         rig::Context context;
-        ui::TimelineDock dock(*context.cluster);
+        ui::TimelinePanel dock(*context.cluster);
         dock.show();
         const auto* nothing = dock.findChild<ui::EmptyState*>();
         QVERIFY(nothing->isVisible());
         context.session->next.events = {{1000, api::TopicDeleted{"orders"}}};
         context.drain();
         QVERIFY(!nothing->isVisible());
+    }
+    void the_timeline_is_only_in_the_panel_which_grows_for_its_details() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.openRunning();
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+        cluster.go(u"logs"_s);
+        QTest::keyClick(&f.window(), Qt::Key_9, Qt::ControlModifier);
+        QCOMPARE(f.window().navigator().current().page, u"logs"_s);
+        QCOMPARE(f.window().findChildren<ui::TimelinePanel*>().size(), 1);
+        const auto* timeline = f.window().findChild<ui::TimelinePanel*>();
+        QTRY_VERIFY(timeline->isVisible());
+        QTest::keyClick(f.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(f.window().focusWidget()->objectName(), u"timelineFilter"_s);
+        const int usual = f.window().panel().height();
+        f.find<QAbstractButton>("timelineDetails")->click();
+        QTRY_VERIFY(f.window().panel().height() > 2 * usual);
+        QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
+        f.find<QAbstractButton>("timelineDetails")->click();
+        QTRY_COMPARE(f.window().panel().height(), usual);
     }
 };
 

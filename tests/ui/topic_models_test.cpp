@@ -3,7 +3,6 @@
 #include "support/test_program.h"
 #include "ui/features/partitions/partitions_model.h"
 #include "ui/features/records/records_model.h"
-#include "ui/features/timeline/log_model.h"
 #include "ui/features/topics/topics_model.h"
 
 #include <QAbstractItemModelTester>
@@ -140,41 +139,6 @@ private slots:
         for (int i = 0; i < 240; ++i) model.append(page(i * 500, 500));
         QCOMPARE(model.rowCount(), 100'000);
         QCOMPARE(model.dropped(), 20'000);
-    }
-    void a_paused_log_loses_nothing_and_keeps_the_order() {
-        ui::LogSource source;
-        ui::LogModel model(source);
-        Tester tester(&model, strict);
-        const auto say = [&](const std::string& text) {
-            source.put({1'700'000'000'000, base::log::Level::info, "net", "broker-1", text});
-            QCoreApplication::processEvents();
-        };
-        say("one");
-        model.setPaused(true);
-        say("two");
-        say("three");
-        QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.bufferedCount(), 2);
-        model.setPaused(false);
-        QCOMPARE(model.rowCount(), 3);
-        QCOMPARE(model.index(2, ui::LogModel::text).data().toString(), QStringLiteral("three"));
-        QCOMPARE(model.index(2, ui::LogModel::from).data().toString(), QStringLiteral("broker-1"));
-    }
-    void the_log_is_bounded() {
-        ui::LogSource source;
-        ui::LogModel model(source);
-        for (int i = 0; i < 12'000; ++i)
-            source.put({i, base::log::Level::info, "net", "", "line " + std::to_string(i)});
-        QCoreApplication::processEvents();
-        QCOMPARE(source.dropped(), 2'000);
-        QCOMPARE(model.rowCount(), 10'000);
-        source.put({1, base::log::Level::warn, "net", "", "last"});
-        QCoreApplication::processEvents();
-        QCOMPARE(model.rowCount(), 10'000);
-        ui::LogFilter filter;
-        filter.setSourceModel(&model);
-        filter.setLevel(base::log::Level::warn);
-        QCOMPARE(filter.rowCount(), 1);
     }
 };
 

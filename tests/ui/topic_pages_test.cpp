@@ -14,7 +14,6 @@
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/records/result_line.h"
-#include "ui/features/timeline/log_dock.h"
 #include "ui/features/topics/create_topic_dialog.h"
 #include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/features/topics/topic_pane.h"
@@ -594,34 +593,6 @@ private slots:
             edit->setPayload(bytes);
             QVERIFY(edit->payload() == bytes);
         }
-    }
-    void the_log_dock_filters_and_shows_events_as_messages() {
-        ui::LogSource source;
-        Context context;
-        source.follow(context.cluster->bridge(), QStringLiteral("orders-lab"));
-        ui::LogDock dock(source);
-        dock.show();
-        context.session->next.events = {{1'700'000'000'000, api::TopicCreated{"orders", 6, 1}}};
-        context.drain();
-        auto* table = dock.findChild<ui::DataTable*>();
-        QCOMPARE(table->model()->rowCount(), 1);
-        QCOMPARE(table->model()->index(0, ui::LogModel::text).data().toString(),
-                 QStringLiteral("Topic orders was created with 6 partitions and replication factor 1"));
-        dock.findChild<QComboBox*>()->setCurrentIndex(3);
-        QCOMPARE(table->model()->rowCount(), 0);
-    }
-    void a_log_line_of_another_day_carries_its_date_and_has_room_for_it() {
-        ui::LogSource source;
-        Context context;
-        source.follow(context.cluster->bridge(), QStringLiteral("orders-lab"));
-        ui::LogDock dock(source);
-        dock.show();
-        context.session->next.events = {{1'700'000'000'000, api::TopicCreated{"orders", 6, 1}}};
-        context.drain();
-        auto* table = dock.findChild<ui::DataTable*>();
-        const QModelIndex when = table->model()->index(0, ui::LogModel::time);
-        QVERIFY(when.data().toString().startsWith(QStringLiteral("2023-11-")));
-        QVERIFY(table->columnWidth(ui::LogModel::time) >= table->sizeHintForIndex(when).width());
     }
 
 private:

@@ -46,7 +46,7 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
     tabs_->setCurrentIndex(std::max(0, indexOf(stored.value("panel/tab"_L1).toString())));
     connect(&splitter_, &QSplitter::splitterMoved, this, [this] {
-        if (!expanded_) return;
+        if (!expanded_ || needsHeight()) return;
         userHeight_ = splitter_.sizes().back();
         save();
     });
@@ -94,15 +94,15 @@ QString BottomPanel::currentPane() const {
 }
 
 Page* BottomPanel::content(int tab) {
-    if (tab < 0) return nullptr;
+    if (tab < 0 || !cluster_) return nullptr;
     const PaneInfo& pane = *panes_[static_cast<std::size_t>(tab)];
-    if (!pane.perApplication && !cluster_) return nullptr;
-    Page*& page = contents_[{pane.perApplication ? QString() : cluster_->key(), tab}];
+    Page*& page = contents_[{cluster_->key(), tab}];
     if (page) return page;
-    page = pane.create(pane.perApplication ? nullptr : cluster_.data(), stack_);
+    page = pane.create(cluster_.data(), stack_);
     page->setAccessibleName(pane.title);
     page->setContentsMargins(0, 4, 0, 4);
     stack_->addWidget(page);
+    connect(page, &Page::needsHeightChanged, this, &BottomPanel::applyHeight);
     if (pane.autoExpands)
         connect(page, &Page::quietChanged, this,
                 [this, created = page, tab] { onQuietChanged(created, tab); });
@@ -157,13 +157,19 @@ void BottomPanel::onTabSelected() {
     save();
 }
 
-void BottomPanel::reveal(const QString& pane) {
+void BottomPanel::reveal(const QString& pane, const QStringList& path) {
     const int tab = indexOf(pane);
     Page* page = content(tab);
     if (!page) return;
     tabs_->setCurrentIndex(tab);
     onTabSelected();
+    if (!path.isEmpty()) page->open(path);
     page->takeFocus();
+}
+
+bool BottomPanel::find() {
+    return stack_->isVisible() && isAncestorOf(window()->focusWidget()) &&
+           content(tabs_->currentIndex())->find();
 }
 
 void BottomPanel::toggle() {
@@ -185,10 +191,15 @@ void BottomPanel::setExpanded(bool expanded) {
     if (page) stack_->setCurrentWidget(page);
     if (!page && stack_->isAncestorOf(window()->focusWidget())) emit focusReleased();
     stack_->setVisible(page != nullptr);
-    setVisible(cluster_ || page);
+    setVisible(!cluster_.isNull());
     style::setStyleProperty(tabs_, "collapsed", !page);
     refreshTabs();
     applyHeight();
+}
+
+bool BottomPanel::needsHeight() const {
+    const auto* page = qobject_cast<const Page*>(stack_->currentWidget());
+    return page && page->needsHeight();
 }
 
 void BottomPanel::applyHeight() {
@@ -198,7 +209,8 @@ void BottomPanel::applyHeight() {
     layout()->activate();
     const int total = splitter_.height() - splitter_.handleWidth();
     // The default leaves ten records visible in a window that is 700 px high.
-    const int preferred = userHeight_ > 0 ? userHeight_ : total * 3 / 10;
+    const int usual = userHeight_ > 0 ? userHeight_ : total * 3 / 10;
+    const int preferred = needsHeight() ? total : usual;
     const int wanted = open ? std::min(preferred, total * 3 / 4) : collapsed;
     splitter_.setSizes({total - wanted, wanted});
     splitter_.handle(1)->setEnabled(open);
@@ -217,8 +229,8 @@ void BottomPanel::refreshTabs() {
         const QString text = count.isEmpty() ? pane.title : pane.title + u' ' + count;
         if (tabs_->tabText(tab) != text) tabs_->setTabText(tab, text);
         tabs_->setTabIcon(tab, count.isEmpty() ? QIcon() : style::icon(pane.icon, style::colors().bad.text));
-        // Without a cluster the panel is usually hidden, and then it keeps its tab for the next cluster.
-        const bool available = isHidden() || pane.perApplication || (cluster_ && pane.appliesTo(*cluster_));
+        // Without a cluster the panel is hidden, and it keeps its tab for the next cluster.
+        const bool available = !cluster_ || pane.appliesTo(*cluster_);
         if (tabs_->isTabVisible(tab) != available) tabs_->setTabVisible(tab, available);
     }
     toggleButton_->setIcon(style::icon(expanded_ ? u"chevron-down"_s : u"chevron-up"_s));

@@ -25,12 +25,14 @@ public:
     /// Appends the panel to `splitter`, which must be vertical and already contain the page area.
     BottomPanel(const PaneRegistry& registry, QSplitter& splitter);
 
-    /// Shows this cluster's tabs. Without a cluster, only the application's own tabs are available.
+    /// Shows this cluster's tabs. Without a cluster, the panel is hidden.
     void setCluster(ClusterContext* cluster);
     /// Deletes the contents of a cluster that is being closed.
     void removeCluster(const QString& cluster);
     /// Expands the panel, selects the pane's tab and focuses its content.
-    Q_INVOKABLE void reveal(const QString& pane);
+    Q_INVOKABLE void reveal(const QString& pane, const QStringList& path = {});
+    /// Passes Edit > Find to the selected tab if the panel has the focus.
+    bool find();
     /// Expands or collapses the panel at the user's request.
     void toggle();
     /// Restores the default height and collapses the panel.
@@ -49,19 +51,20 @@ protected:
 private:
     QWidget* buildHeader();
     int indexOf(const QString& pane) const;
-    /// Returns the tab's content for the current cluster, or null if it needs a cluster and there is none.
+    /// Returns the tab's content for the current cluster, or null if there is no cluster.
     Page* content(int tab);
     void setExpanded(bool expanded);
     void onTabSelected();
     void onQuietChanged(const Page* page, int tab);
     void refreshTabs();
     void refreshLatestEvent();
+    bool needsHeight() const;
     void applyHeight();
     void save() const;
 
     QSplitter& splitter_;
     std::vector<const PaneInfo*> panes_; ///< In tab order.
-    /// By cluster key and tab. The key is empty for the application's own tabs.
+    /// By cluster key and tab.
     std::map<std::pair<QString, int>, Page*> contents_;
     QPointer<ClusterContext> cluster_;
     QWidget* header_ = nullptr;

@@ -305,6 +305,7 @@ void MainWindow::showMessage(const QString& message) {
 }
 
 void MainWindow::find() {
+    if (panel_->find()) return;
     if (Page* page = pages_->currentPage()) page->find();
 }
 

@@ -109,14 +109,16 @@ void Menus::addViews() {
     auto* view = window_.menuBar()->findChild<QMenu*>(u"menu.view"_s);
     auto* pages = new QMenu(tr("&Page"), view);
     view->insertMenu(action(u"go.back"_s), pages);
-    for (const PaneInfo* pane : registry_.panes(PaneArea::page)) {
-        if (pane->shortcut.isEmpty()) continue;
-        QAction* go = pages->addAction(pane->title);
-        go->setShortcut(pane->shortcut);
-        connect(go, &QAction::triggered, this, [this, pane] {
-            if (cluster_ && pane->appliesTo(*cluster_)) cluster_->go(pane->id);
-        });
-    }
+    for (const PaneArea area : {PaneArea::page, PaneArea::panel})
+        for (const PaneInfo* pane : registry_.panes(area)) {
+            if (pane->shortcut.isEmpty()) continue;
+            QAction* go = pages->addAction(pane->title);
+            go->setShortcut(pane->shortcut);
+            connect(go, &QAction::triggered, this, [this, pane] {
+                if (!cluster_ || !pane->appliesTo(*cluster_)) return;
+                pane->area == PaneArea::panel ? showPanelTab(&window_, pane->id) : cluster_->go(pane->id);
+            });
+        }
     view->addSeparator();
     QAction* reset = view->addAction(tr("Reset &layout"));
     connect(reset, &QAction::triggered, this, &Menus::resetLayout);

@@ -84,9 +84,11 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .help = "monitoring.md#read-broker-logs",
                           .order = 80,
                           .icon = u"log"_s,
-                          .create = makePage<LogsPage>,
+                          .create = [](ClusterContext* cluster, QWidget* parent) -> Page* {
+                              return new LogsPage(cluster, parent);
+                          },
                           .section = PaneSection::monitor,
-                          .keywords = u"broker logs, server.log"_s});
+                          .keywords = u"broker logs, server.log, program log"_s});
     registry.add(ActionInfo{
         .id = u"alarm.add"_s,
         .title = WatchPanes::tr("Add an alarm…"),

@@ -8,6 +8,7 @@
 #include "ui/features/help/help_actions.h"
 #include "ui/features/migration/migration_actions.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
+#include "ui/features/timeline/logs_page.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/delete_cluster_dialog.h"
@@ -370,6 +371,27 @@ void addWelcome(PaneRegistry& registry, MainWindow& window) {
         }});
 }
 
+/// Without a cluster there is no Logs entry in the sidebar, so the same page is shown on its own.
+void addProgramLog(PaneRegistry& registry, MainWindow& window) {
+    registry.add(PaneInfo{
+        .id = u"program_log"_s,
+        .title = WindowActions::tr("Logs"),
+        .help = "monitoring.md#read-broker-logs",
+        .perApplication = true,
+        .create = [](ClusterContext*, QWidget* parent) -> Page* { return new LogsPage(nullptr, parent); }});
+    registry.add(ActionInfo{.id = u"log.show"_s,
+                            .title = WindowActions::tr("Show the program's log"),
+                            .menu = u"view"_s,
+                            .group = 1,
+                            .icon = u"log"_s,
+                            .shortcut = QKeySequence(u"Ctrl+Shift+L"_s),
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext* cluster, QWidget*) {
+                                if (cluster) return cluster->go(u"logs"_s, {u"program"_s});
+                                window.navigator().go({QString(), u"program_log"_s, {}});
+                            }});
+}
+
 void addHelp(PaneRegistry& registry, MainWindow& window) {
     registry.add(PaneInfo{
         .id = u"fidelity"_s,
@@ -423,6 +445,7 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
         const ClusterContext* cluster = window.currentCluster();
         return cluster && cluster->isExternal() && page == "home"_L1 ? u"external-clusters"_s : page;
     });
+    addProgramLog(registry, window);
     addHelp(registry, window);
     addMigrationActions(registry, migrationHostOf(window.openClusters()));
     superviseCopies(window);

@@ -401,12 +401,6 @@ const style::StateColors& colorsOf(EventSeverity meaning) {
     return c.bad;
 }
 
-base::log::Level eventLevel(const api::Event& event) {
-    const EventSeverity meaning = severityOf(event);
-    if (meaning == EventSeverity::bad) return base::log::Level::error;
-    return meaning == EventSeverity::warning ? base::log::Level::warn : base::log::Level::info;
-}
-
 QString nodeName(const api::NodeRef& node) {
     return (node.kind == api::NodeKind::broker ? EventText::tr("Broker %1") : EventText::tr("Controller %1"))
         .arg(node.id);

@@ -19,7 +19,6 @@ enum class EventSeverity { good, news, plain, warning, bad };
 EventSeverity severityOf(const api::Event& event);
 const style::StateColors& colorsOf(EventSeverity meaning);
 /// The log level of an event: info, warn or error.
-base::log::Level eventLevel(const api::Event& event);
 /// "Broker 2", "Controller 101".
 QString nodeName(const api::NodeRef& node);
 /// What a fault does, as a heading: "AZ b is cut off", "Broker 2 is frozen".

@@ -8,7 +8,6 @@
 #include "ui/core/bridge/lag_history.h"
 #include "ui/core/bridge/rate_history.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/models/log_source.h"
 
 #include <utility>
 
@@ -23,7 +22,6 @@ ClusterContext::ClusterContext(QString key, api::ClusterLayout layout, QString d
     LagHistory::of(*bridge_);
     RateHistory::of(*bridge_);
     GroupLags::of(*bridge_);
-    LogSource::instance().follow(*bridge_, QString::fromStdString(layout_.name));
 }
 
 ClusterContext::~ClusterContext() {

@@ -20,6 +20,8 @@ public:
     virtual bool find();
     /// Whether there is nothing to show. See PaneInfo::autoExpands.
     virtual bool isQuiet() const { return false; }
+    /// For a panel tab: whether the panel should take most of the window.
+    virtual bool needsHeight() const { return false; }
     /// Moves the keyboard focus to the focus proxy, or else to the topmost tab bar or item view. A button
     /// never gets it, because a stray Space would press it.
     void takeFocus();
@@ -28,6 +30,7 @@ public:
 
 signals:
     void quietChanged();
+    void needsHeightChanged();
 };
 
 } // namespace ui

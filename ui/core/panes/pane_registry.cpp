@@ -59,10 +59,11 @@ std::vector<const PaneInfo*> PaneRegistry::tabsOf(const PaneInfo& page, const Cl
     return tabs;
 }
 
-void showPanelTab(QWidget* window, const QString& pane) {
+void showPanelTab(QWidget* window, const QString& pane, const QStringList& path) {
     // The panel belongs to ui/shell, which this folder must not include.
     if (auto* panel = window->window()->findChild<QWidget*>(QStringLiteral("bottomPanel")))
-        QMetaObject::invokeMethod(panel, "reveal", Qt::DirectConnection, Q_ARG(QString, pane));
+        QMetaObject::invokeMethod(panel, "reveal", Qt::DirectConnection, Q_ARG(QString, pane),
+                                  Q_ARG(QStringList, path));
 }
 
 } // namespace ui

@@ -42,7 +42,7 @@ struct PaneInfo {
     int order = 0;               ///< The sort position within its area.
     QString parent;              ///< The page whose sidebar entry this one shares, as a tab or a child page.
     QString icon;                ///< The base name of an SVG file in resources/icons.
-    bool perApplication = false; ///< All clusters share one instance, as for the log.
+    bool perApplication = false; ///< A page that needs no cluster, such as Welcome.
     QKeySequence shortcut;       ///< Goes to the page.
     /// `cluster` is null only when `perApplication`.
     std::function<Page*(ClusterContext* cluster, QWidget* parent)> create;
@@ -142,6 +142,7 @@ private:
 };
 
 /// Shows a tab of the bottom panel and gives it the focus. `window` is any widget of the window.
-void showPanelTab(QWidget* window, const QString& pane);
+/// A `path` is passed to Page::open.
+void showPanelTab(QWidget* window, const QString& pane, const QStringList& path = {});
 
 } // namespace ui

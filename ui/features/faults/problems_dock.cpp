@@ -97,7 +97,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         if (problem.node) WhatIfDialog::show(cluster, {api::LossKind::node, {}, *problem.node}, window);
         return;
     case Remedy::timeline:
-        cluster.go(u"timeline"_s);
+        showPanelTab(window, u"timeline"_s);
         return;
     case Remedy::dismiss:
         submitOrReport(cluster, api::DismissLosses{}, window);

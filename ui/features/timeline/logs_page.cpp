@@ -3,9 +3,11 @@
 #include "base/enum_names.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/log_source.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/pane_registry.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -18,7 +20,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
-#include <QScrollBar>
 
 namespace ui {
 
@@ -26,82 +27,62 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Marks the components among the values of the node filter.
-constexpr auto component_source_prefix = "component:"_L1;
+/// Values of the source filter. The others are node names.
+constexpr auto component_source_prefix = "component:"_L1, program_source = "program"_L1;
 
 } // namespace
 
-LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
-    : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return nextRequest(); })) {
-    poller_->pollWhileStopped();
-    poller_->setInterval(std::chrono::seconds(1));
+LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     follow_ = new QCheckBox(tr("Follow"), this);
     follow_->setChecked(true);
-    QPushButton* jump = makeButton(tr("Show in the timeline"), "showInTimeline", this, [this] {
-        const QString time = list_->key().section(u' ', 1);
-        const auto& eventList = History::of(cluster_.bridge()).events();
-        if (eventList.empty() || time.toLongLong() < eventList.front().time_ms)
-            return banner_->showMessage(Banner::Kind::info, tr("This line is older than the timeline."));
-        cluster_.go(u"timeline"_s, {time});
-    });
-    levels_ = makeButton(tr("Levels…"), "logLevels", this, [this] { withSettings(&LogsPage::showLevels); });
-    levels_->setToolTip(tr("Set the log level of each category"));
-    QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
-                                       [this] { withSettings(&LogsPage::promptLogFolder); });
-    QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_}, {jump, levels_, delivery});
-    if (cluster.isExternal()) {
-        enableUnless(delivery, tr("Configure log delivery on the cluster itself."));
-        auto* note = new QLabel(tr("Kafka's protocol gives no access to broker logs. This log has the "
-                                   "changes that Riparium has observed."),
-                                this);
-        note->setWordWrap(true);
-        style::setTone(note, style::Tone::muted);
-        column->addWidget(note);
-    }
+    clear_ = makeButton(tr("Clear"), "clearLog", this, [this] { list_->set(lines_ = {}); });
+    clear_->setToolTip(tr("Hide the lines shown. The log keeps them"));
+    QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_}, {clear_});
     Choice::Items categories{{tr("All categories"), QString()}};
     for (const std::string_view category : base::log::categories)
         categories.emplaceBack(qt(category), qt(category));
-    searchEdit_ = makeFilterLine(tr("Search (Ctrl+F)"), tr("Search the logs"), this);
-    node_ = new Choice(tr("Node"), {}, this);
+    searchEdit_ = new FilterEdit(tr("Search the logs"), this);
+    source_ = new Choice(tr("Source"), {}, this);
     category_ = new Choice(tr("Category"), categories, this);
     level_ = new Choice(tr("Level"),
                         {{tr("All levels"), 0}, {u"≥ info"_s, 2}, {u"≥ warn"_s, 3}, {u"error"_s, 4}}, this);
-    column->addLayout(lineOf({searchEdit_, node_, category_, level_}, {}));
+    column->addLayout(filterBar(searchEdit_, {source_, category_, level_}, {}));
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(
         list_ = new TableCard(u"logs"_s, tr("Logs"),
                               {{tr("Time")}, {tr("Level")}, {tr("Node")}, {tr("Category")}, {tr("Message")}},
-                              {110, 55, 110, 110, -200}, this),
+                              this),
         1);
-    column->addWidget(componentLog_ = new ComponentLogView(cluster.account(), this), 1);
-    componentLog_->hide();
-    list_->table().growWithCells(0, 30);
-    list_->empty().set(u"log"_s, tr("No matching lines"),
-                       cluster.isExternal() ? QString()
-                                            : tr("Healthy brokers log little. Use Levels… for more detail."),
-                       {});
+    list_->table().setStretchColumn(4);
+    list_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
+    if (cluster_) {
+        addClusterButtons(*static_cast<QBoxLayout*>(column->itemAt(0)->layout()));
+        addClusterSources(*column);
+    }
+    programTimer_.setSingleShot(true);
+    programTimer_.setInterval(1000);
+    connect(&programTimer_, &QTimer::timeout, this, &LogsPage::readProgramLog);
+    listSources();
+    showSource();
+    for (Choice* filter : {source_, category_, level_})
+        connect(filter, &Choice::changed, this, &LogsPage::reload);
+    connect(searchEdit_, &QLineEdit::textChanged, this, &LogsPage::reload);
+    connect(follow_, &QCheckBox::clicked, this, &LogsPage::reload);
+}
 
-    for (Choice* filter : {node_, category_, level_})
-        connect(filter, &Choice::changed, poller_, &Poller::restart);
-    connect(searchEdit_, &QLineEdit::textChanged, poller_, &Poller::restart);
-    connect(follow_, &QCheckBox::clicked, poller_, &Poller::restart);
-    connect(poller_, &Poller::reset, this, [this] {
-        lastSequence_ = -1;
-        showSource();
-    });
-    connect(&ComponentMonitor::of(cluster.account()), &ComponentMonitor::updated, this,
-            &LogsPage::listSources);
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* result = response.get_if<api::LogsResponse>()) onResponse(*result);
-    });
-    connect(poller_, &Poller::failed, this, [this] {
-        if (lastSequence_ < 0) { // The lines on screen matched the previous filter.
-            lines_.clear();
-            list_->set(lines_);
-        }
-        banner_->showMessage(Banner::Kind::bad, poller_->failure());
-        failed_ = true;
-    });
+void LogsPage::addClusterButtons(QBoxLayout& row) {
+    QPushButton* jump =
+        makeButton(tr("Show in the timeline"), "showInTimeline", this, [this] { showInTimeline(); });
+    levels_ = makeButton(tr("Levels…"), "logLevels", this, [this] { withSettings(&LogsPage::showLevels); });
+    levels_->setToolTip(tr("Set the log level of each category"));
+    QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
+                                       [this] { withSettings(&LogsPage::promptLogFolder); });
+    if (cluster_->isExternal()) enableUnless(delivery, tr("Configure log delivery on the cluster itself."));
+    QWidget* previous = clear_;
+    for (QPushButton* button : {jump, levels_, delivery}) {
+        row.addWidget(button);
+        setTabOrder(std::exchange(previous, button), button);
+    }
     connect(&list_->table(), &DataTable::rowActivated, jump, &QPushButton::click);
     const auto offerJump = [this, jump] {
         enableUnless(jump, list_->key().isEmpty() ? tr("Select a line first.") : QString());
@@ -110,50 +91,92 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
     offerJump();
 }
 
+void LogsPage::addClusterSources(QBoxLayout& column) {
+    if (cluster_->isExternal())
+        column.insertWidget(1, makeNote(tr("Kafka's protocol gives no access to broker logs. The cluster's "
+                                           "log has the changes that Riparium has observed."),
+                                        this));
+    column.addWidget(componentLog_ = new ComponentLogView(cluster_->account(), this), 1);
+    connect(&ComponentMonitor::of(cluster_->account()), &ComponentMonitor::updated, this,
+            &LogsPage::listSources);
+    poller_ = new Poller(*cluster_, *this, [this]() -> std::optional<api::Command> {
+        const auto request = nextRequest();
+        if (!request || showsProgram() || !component().isEmpty()) return {};
+        return *request;
+    });
+    poller_->pollWhileStopped();
+    poller_->setInterval(std::chrono::seconds(1));
+    connect(poller_, &Poller::reset, this, &LogsPage::showSource);
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        if (const auto* result = response.get_if<api::LogsResponse>()) onResponse(*result);
+    });
+    connect(poller_, &Poller::failed, this, [this] {
+        if (lastSequence_ < 0) list_->set(lines_ = {}); // The lines on screen matched the previous filter.
+        banner_->showMessage(Banner::Kind::bad, poller_->failure());
+        failed_ = true;
+    });
+}
+
 void LogsPage::open(const QStringList& path) {
     listSources();
-    if (path.value(0) == "component"_L1) node_->choose(QString(component_source_prefix + path.value(1)));
+    if (!path.isEmpty()) source_->choose(path.join(u':'));
 }
 
 void LogsPage::listSources() {
-    Choice::Items nodes{{tr("All nodes"), QString()}};
-    for (const auto& [key, row] : cluster_.bridge().brokers())
-        nodes.emplaceBack(nodeName({api::NodeKind::broker, key.id}), u"broker-%1"_s.arg(key.id));
-    for (const auto& [key, row] : cluster_.bridge().controllers())
-        nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
-    for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
+    const Choice::Items::value_type program{tr("This program"), QString(program_source)};
+    if (!cluster_) return source_->setItems({program});
+    Choice::Items sources{{tr("All nodes"), QString()}};
+    for (const auto& [key, row] : cluster_->bridge().brokers())
+        sources.emplaceBack(nodeName({api::NodeKind::broker, key.id}), u"broker-%1"_s.arg(key.id));
+    for (const auto& [key, row] : cluster_->bridge().controllers())
+        sources.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
+    for (const ComponentStatus& it : ComponentMonitor::of(cluster_->account()).components())
         if (const QString name = qt(*it.name);
             isInstalled(it) && serviceText(*it.name).componentLogs.isEmpty())
-            nodes.emplaceBack(name, QString(component_source_prefix + name));
-    node_->setItems(nodes);
+            sources.emplaceBack(name, QString(component_source_prefix + name));
+    source_->setItems(sources << program);
 }
 
 QString LogsPage::component() const {
-    const QString source = node_->currentData().toString();
+    const QString source = source_->currentData().toString();
     return source.startsWith(component_source_prefix) ? source.mid(component_source_prefix.size())
                                                       : QString();
 }
 
+bool LogsPage::showsProgram() const {
+    return source_->currentData().toString() == program_source;
+}
+
+void LogsPage::reload() {
+    poller_ ? poller_->restart() : showSource();
+}
+
 void LogsPage::showSource() {
-    const bool ofCluster = component().isEmpty();
-    for (QWidget* part : std::initializer_list<QWidget*>{list_, category_, level_})
-        part->setVisible(ofCluster);
-    componentLog_->setVisible(!ofCluster);
+    lastSequence_ = -1;
+    const bool ofBrokers = !showsProgram() && !cluster_->isExternal();
+    list_->empty().set(u"log"_s, tr("No matching lines"),
+                       ofBrokers ? tr("Healthy brokers log little. Use Levels… for more detail.") : QString(),
+                       {});
+    readProgramLog();
+    if (!componentLog_) return;
+    const bool inTable = component().isEmpty();
+    for (QWidget* part : std::initializer_list<QWidget*>{list_, category_, level_, clear_})
+        part->setVisible(inTable);
+    componentLog_->setVisible(!inTable);
     componentLog_->setQuery(component(), searchEdit_->text(), follow_->isChecked());
-    if (ofCluster) return;
+    if (inTable) return;
     banner_->hide();
     list_->table().clearSelection();
 }
 
-bool LogsPage::find() {
-    searchEdit_->setFocus();
-    searchEdit_->selectAll();
-    return true;
+void LogsPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    readProgramLog();
 }
 
-std::optional<api::Command> LogsPage::nextRequest() const {
-    if (!component().isEmpty() || (lastSequence_ >= 0 && !follow_->isChecked())) return {};
-    return api::ReadLogs{node_->text(),
+std::optional<api::ReadLogs> LogsPage::nextRequest() const {
+    if (lastSequence_ >= 0 && !follow_->isChecked()) return {};
+    return api::ReadLogs{source_->text(),
                          category_->text(),
                          static_cast<base::log::Level>(level_->number()),
                          searchEdit_->text().toStdString(),
@@ -161,12 +184,27 @@ std::optional<api::Command> LogsPage::nextRequest() const {
                          lastSequence_};
 }
 
+void LogsPage::readProgramLog() {
+    const auto request = nextRequest();
+    if (!request || !showsProgram() || !isVisible()) return;
+    programTimer_.start();
+    onResponse(LogSource::instance().read(*request));
+}
+
+void LogsPage::showInTimeline() {
+    const QString time = list_->key().section(u' ', 1);
+    const auto& eventList = History::of(cluster_->bridge()).events();
+    if (eventList.empty() || time.toLongLong() < eventList.front().time_ms)
+        return banner_->showMessage(Banner::Kind::info, tr("This line is older than the timeline."));
+    showPanelTab(this, u"timeline"_s, {time});
+}
+
 void LogsPage::onResponse(const api::LogsResponse& response) {
     if (std::exchange(failed_, false)) banner_->hide();
     const int pageSize = api::ReadLogs().limit;
     const bool isReload = std::exchange(lastSequence_, response.last) < 0, atEnd = list_->isAtEnd(),
                full = std::ssize(response.events) == pageSize;
-    if (full && !isReload) return poller_->restart(); // Too far behind to append.
+    if (full && !isReload) return reload(); // Too far behind to append.
     if (!isReload && response.events.empty()) return;
     if (isReload) lines_.clear();
     if (isReload)
@@ -192,13 +230,13 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
 }
 
 void LogsPage::withSettings(void (LogsPage::*then)(api::MonitoringSettings)) {
-    cluster_.bridge().submit(api::DescribeMonitoring{}, this,
-                             [this, then](const api::ResponseBody& response) {
-                                 if (const auto* failed = response.get_if<api::Failed>())
-                                     banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
-                                 if (const auto* result = response.get_if<api::MonitoringResponse>())
-                                     (this->*then)(result->settings);
-                             });
+    cluster_->bridge().submit(api::DescribeMonitoring{}, this,
+                              [this, then](const api::ResponseBody& response) {
+                                  if (const auto* failed = response.get_if<api::Failed>())
+                                      banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
+                                  if (const auto* result = response.get_if<api::MonitoringResponse>())
+                                      (this->*then)(result->settings);
+                              });
 }
 
 void LogsPage::showLevels(api::MonitoringSettings settings) {
@@ -211,7 +249,7 @@ void LogsPage::showLevels(api::MonitoringSettings settings) {
         for (const auto level : {debug, info, warn, error, off}) {
             QAction* action =
                 levels->addAction(qt(base::name_of_enum(base::log::log_level_names, level)), this, [=, this] {
-                    submitOrShowError(cluster_, api::SetLogLevel{std::string(category), level}, banner_);
+                    submitOrShowError(*cluster_, api::SetLogLevel{std::string(category), level}, banner_);
                 });
             action->setCheckable(true);
             action->setChecked(level == now);
@@ -221,7 +259,7 @@ void LogsPage::showLevels(api::MonitoringSettings settings) {
 }
 
 void LogsPage::promptLogFolder(api::MonitoringSettings settings) {
-    auto* dialog = new FormDialog(cluster_, tr("Deliver broker logs"),
+    auto* dialog = new FormDialog(*cluster_, tr("Deliver broker logs"),
                                   tr("Logs are written every minute as gzip files, with the same keys that "
                                      "MSK uses in S3. Leave the folder empty to disable delivery."),
                                   window());

@@ -1,5 +1,6 @@
-// The Logs page: the stored logs of a cluster's nodes, with filters, follow mode and links to the timeline.
-// It also shows the output of installed components, for which its path is {"component", NAME}. UI thread.
+// The Logs page, with filters, follow mode and links to the timeline. Its sources are the stored logs of a
+// cluster's nodes, this program's own log (path {"program"}) and the output of installed components (path
+// {"component", NAME}). UI thread.
 #pragma once
 
 #include "ui/core/panes/page.h"
@@ -8,7 +9,6 @@
 #include "ui/core/widgets/table_card.h"
 
 class QCheckBox;
-class QLineEdit;
 
 namespace ui {
 
@@ -17,33 +17,46 @@ class ComponentLogView;
 class LogsPage : public Page {
     Q_OBJECT
 public:
-    explicit LogsPage(ClusterContext& cluster, QWidget* parent = nullptr);
+    /// Without a cluster, the program's log is the only source.
+    explicit LogsPage(ClusterContext* cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    bool find() override;
+    QStringList crumbs(const QStringList&) const override { return {}; }
+
+protected:
+    void showEvent(QShowEvent* event) override;
 
 private:
+    void addClusterButtons(QBoxLayout& row);
+    void addClusterSources(QBoxLayout& column);
     void listSources();
-    /// The chosen component's name, or an empty string if the cluster's log is shown.
+    /// The chosen component's name, or an empty string if the source is not a component.
     QString component() const;
+    bool showsProgram() const;
+    /// Reads the chosen source again from its newest lines.
+    void reload();
     void showSource();
-    std::optional<api::Command> nextRequest() const;
+    /// Returns nothing if the lines are loaded and Follow is off.
+    std::optional<api::ReadLogs> nextRequest() const;
+    void readProgramLog();
     void onResponse(const api::LogsResponse& response);
+    void showInTimeline();
     /// Loads the monitoring settings and passes them to `then`.
     void withSettings(void (LogsPage::*then)(api::MonitoringSettings));
     void showLevels(api::MonitoringSettings settings);
     void promptLogFolder(api::MonitoringSettings settings);
 
-    ClusterContext& cluster_;
-    Poller* poller_;
+    ClusterContext* cluster_;
+    Poller* poller_ = nullptr; ///< Null without a cluster, as are `levels_` and `componentLog_`.
+    QTimer programTimer_;
     std::vector<Line> lines_;
     std::int64_t lastSequence_ = -1;
-    Choice *node_, *category_, *level_;
-    QLineEdit* searchEdit_;
+    Choice *source_, *category_, *level_;
+    FilterEdit* searchEdit_;
     QCheckBox* follow_;
-    QPushButton* levels_;
+    QPushButton *clear_, *levels_ = nullptr;
     Banner* banner_;
     TableCard* list_;
-    ComponentLogView* componentLog_;
+    ComponentLogView* componentLog_ = nullptr;
     bool failed_ = false; ///< Whether the banner shows an error from the last search.
 };
 

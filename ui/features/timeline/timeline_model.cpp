@@ -272,10 +272,6 @@ void TimelineGroup::addIsr(const api::IsrChanged& isr) {
     ++partitionsBySize[size];
 }
 
-base::log::Level TimelineGroup::level() const {
-    return eventLevel(event);
-}
-
 TimelineModel::TimelineModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), history_(History::of(bridge)) {
     connect(&history_, &History::appended, this, &TimelineModel::onEventsAppended);

@@ -37,7 +37,6 @@ struct TimelineGroup {
     QString message() const;
     /// The link text, such as "orders-3", "28 partitions" or "Broker 2". May be empty.
     QString object() const;
-    base::log::Level level() const;
     /// Merges a similar event into this row.
     void add(const api::Event& event);
 

@@ -1,6 +1,6 @@
 #pragma once
-// The Timeline page and dock: cluster events on a time axis and in a filterable list. Each row links to its
-// resource, and selecting one shows the cluster state at that time. UI thread.
+// The Timeline tab of the bottom panel: cluster events in a filterable list, whose rows link to their
+// resources. Details adds a time axis, and the cluster's state at the selected event. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -8,8 +8,6 @@
 
 #include <QTimer>
 
-class QButtonGroup;
-class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSplitter;
@@ -19,25 +17,19 @@ namespace ui {
 
 class AzCanvas;
 class Card;
+class Choice;
 class DataTable;
 class EmptyState;
 class FilterChip;
 class TimelineAxis;
 
-/// Navigates to the resource that a row is about.
-void goToObject(ClusterContext& cluster, const TimelineGroup& group);
-/// Creates the table for the page and the dock. It auto-scrolls while the newest row is visible.
-DataTable* makeTimelineTable(ClusterContext& cluster, TimelineModel& model, TimelineFilter& filter,
-                             const QString& name, QWidget* parent);
-
-class TimelinePage : public Page {
+class TimelinePanel : public Page {
     Q_OBJECT
 public:
-    explicit TimelinePage(ClusterContext& cluster, QWidget* parent = nullptr);
-    QStringList crumbs(const QStringList&) const override { return {}; }
+    explicit TimelinePanel(ClusterContext& cluster, QWidget* parent = nullptr);
     /// The path {MILLISECONDS} selects the event nearest to that time.
     void open(const QStringList& path) override;
-    bool find() override;
+    bool needsHeight() const override;
     /// The time of the displayed cluster state, or 0.
     qint64 pastMs() const { return pastMs_; }
 
@@ -45,20 +37,26 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* buildHead();
+    QLayout* buildHead();
+    void buildAxisCard();
+    void buildTable();
     QWidget* buildPastStateCard();
     void refresh();
     void refreshSoon();
     void filterByChips();
     void onCurrentChanged(const QModelIndex& index);
     void hidePastState();
+    void showDetails(bool shown);
+    void followNewest();
 
     ClusterContext& cluster_;
     TimelineModel model_;
     TimelineFilter filter_;
     std::vector<FilterChip*> chips_;
     QLineEdit* filterEdit_ = nullptr;
-    QButtonGroup* rangeButtons_ = nullptr;
+    QPushButton* details_ = nullptr;
+    Card* axisCard_ = nullptr;
+    Choice* range_ = nullptr;
     TimelineAxis* axis_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     DataTable* table_ = nullptr;
@@ -67,23 +65,8 @@ private:
     QSplitter* split_ = nullptr;
     AzCanvas* canvas_ = nullptr;
     qint64 pastMs_ = 0;
+    bool following_ = true; ///< The newest row is visible, so the table scrolls to new ones.
     QTimer refreshTimer_;
-};
-
-class TimelineDock : public Page {
-    Q_OBJECT
-public:
-    explicit TimelineDock(ClusterContext& cluster, QWidget* parent = nullptr);
-
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
-private:
-    TimelineModel model_;
-    TimelineFilter filter_;
-    Card* card_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
-    DataTable* table_ = nullptr;
 };
 
 } // namespace ui

@@ -1,0 +1,344 @@
+#include "ui/features/timeline/timeline_panel.h"
+
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/card.h"
+#include "ui/core/widgets/cell_delegate.h"
+#include "ui/core/widgets/data_table.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/core/widgets/filter_chip.h"
+#include "ui/core/widgets/wrap_layout.h"
+#include "ui/features/canvas/az_canvas.h"
+#include "ui/features/timeline/timeline_axis.h"
+
+#include <QDateTime>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The maximum delay between an event and the row update that it causes.
+constexpr qint64 max_update_delay_ms = 150;
+
+/// Filter chips are neutral, because only individual events have a severity.
+const style::StateColors& kindColors(int) {
+    return style::colors().info;
+}
+
+/// Draws a severity dot before the message.
+class EventMessageDelegate : public CellDelegate {
+public:
+    using CellDelegate::CellDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        return CellDelegate::sizeHint(option, index) + QSize(16, 0);
+    }
+
+protected:
+    void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
+                      const QModelIndex& index) const override {
+        const QRect box = option.rect.adjusted(8, 0, -8, 0);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        const auto meaning = static_cast<EventSeverity>(index.data(TimelineModel::severityRole).toInt());
+        painter.setBrush(colorsOf(meaning).shape);
+        painter.drawEllipse(QPointF(box.left() + 4, box.center().y() + 0.5), 3.5, 3.5);
+        painter.setFont(option.font);
+        painter.setPen(style::colors().text);
+        const QRect words = box.adjusted(16, 0, 0, 0);
+        painter.drawText(
+            words, int(Qt::AlignLeft | Qt::AlignVCenter),
+            option.fontMetrics.elidedText(index.data().toString(), Qt::ElideRight, words.width()));
+    }
+};
+
+/// Navigates to the resource that a row is about.
+void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
+    if (!group.partitions.empty()) {
+        const api::PartitionKey& key = group.partitions.front();
+        const QString topic = QString::fromStdString(key.topic);
+        const bool sameTopic =
+            std::all_of(group.partitions.begin(), group.partitions.end(),
+                        [&](const api::PartitionKey& it) { return it.topic == key.topic; });
+        if (group.count == 1)
+            return cluster.go(u"partitions"_s, {u"partition"_s, topic, QString::number(key.partition)});
+        return sameTopic ? cluster.go(u"partitions"_s, {u"topic"_s, topic}) : cluster.go(u"partitions"_s);
+    }
+    std::visit(
+        [&](const auto& it) {
+            if constexpr (requires { it.listener; }) {
+                cluster.go(u"security"_s, {u"refusals"_s});
+            } else if constexpr (requires { it.notify; }) {
+                cluster.go(u"alarms"_s);
+            } else if constexpr (requires { it.fault.key; }) {
+                cluster.go(u"home"_s);
+            } else if constexpr (requires { it.group; }) {
+                if (group.count > 1) return cluster.go(u"groups"_s);
+                cluster.go(u"group"_s, {QString::fromStdString(it.group), u"rebalances"_s});
+            } else if constexpr (requires { it.topic; }) {
+                if (group.count > 1) return cluster.go(u"topics"_s);
+                cluster.go(u"topic"_s, {QString::fromStdString(it.topic)});
+            } else {
+                cluster.go(u"home"_s);
+            }
+        },
+        group.event.body);
+}
+
+} // namespace
+
+TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), model_(cluster.bridge()), filter_(model_) {
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    column->addLayout(buildHead());
+    buildAxisCard();
+    column->addWidget(axisCard_);
+    column->addWidget(split_ = new QSplitter(Qt::Vertical, this), 1);
+    auto* card = new Card(this);
+    card->body()->setContentsMargins(1, 2, 1, 2);
+    card->body()->addWidget(stack_ = new QStackedWidget(card));
+    buildTable();
+    empty_ = new EmptyState(this);
+    empty_->setCompact();
+    connect(empty_, &EmptyState::triggered, this, [this] {
+        for (FilterChip* chip : chips_) chip->setChecked(false);
+        filterEdit_->clear();
+    });
+    stack_->addWidget(table_);
+    stack_->addWidget(empty_);
+    stack_->setMinimumHeight(2 * table_->verticalHeader()->defaultSectionSize());
+    split_->setChildrenCollapsible(false);
+    split_->addWidget(card);
+    split_->addWidget(buildPastStateCard());
+    split_->setStretchFactor(0, 1);
+    split_->setStretchFactor(1, 1);
+    refreshTimer_.setSingleShot(true);
+    refreshTimer_.setInterval(250);
+    connect(&refreshTimer_, &QTimer::timeout, this, &TimelinePanel::refresh);
+    connect(&model_, &QAbstractItemModel::rowsInserted, this, &TimelinePanel::refreshSoon);
+    connect(&model_, &QAbstractItemModel::rowsRemoved, this, &TimelinePanel::refreshSoon);
+    connect(&model_, &QAbstractItemModel::dataChanged, this, &TimelinePanel::refreshSoon);
+    refresh();
+}
+
+QLayout* TimelinePanel::buildHead() {
+    filterEdit_ = new FilterEdit(tr("Filter events"), this);
+    filterEdit_->setObjectName(u"timelineFilter"_s);
+    filterEdit_->setFixedWidth(fontMetrics().averageCharWidth() * 26);
+    connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
+        filter_.setText(text);
+        refresh();
+    });
+    auto* chips = new WrapLayout;
+    for (int kind = 0; kind < timelineKinds; ++kind) {
+        auto* chip = new FilterChip(displayName(static_cast<TimelineKind>(kind)), kind, kindColors, this);
+        chip->setObjectName(u"kind.%1"_s.arg(kind));
+        connect(chip, &FilterChip::toggled, this, &TimelinePanel::filterByChips);
+        chips_.push_back(chip);
+        chips->addWidget(chip);
+    }
+    details_ = makeButton(tr("Details"), "timelineDetails", this, {});
+    details_->setCheckable(true);
+    details_->setToolTip(tr("Show the events on a time axis, and the cluster's state at the selected event"));
+    connect(details_, &QPushButton::toggled, this, &TimelinePanel::showDetails);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(filterEdit_);
+    row->addLayout(chips, 1);
+    row->addWidget(details_);
+    return row;
+}
+
+void TimelinePanel::buildAxisCard() {
+    axisCard_ = new Card(this);
+    axis_ = new TimelineAxis(axisCard_);
+    axis_->setObjectName(u"timelineAxis"_s);
+    connect(axis_, &TimelineAxis::rowSelected, this, [this](int row) {
+        const QModelIndex at = filter_.mapFromSource(model_.index(row, 0));
+        table_->setCurrentIndex(at);
+        table_->scrollTo(at);
+    });
+    range_ = new Choice(tr("Time range of the axis"),
+                        {{tr("All"), 0}, {tr("15 min"), 15}, {tr("5 min"), 5}, {tr("1 min"), 1}}, axisCard_);
+    connect(range_, &Choice::changed, this, &TimelinePanel::refresh);
+    auto* row = new QHBoxLayout;
+    row->addWidget(axis_, 1);
+    row->addWidget(range_, 0, Qt::AlignTop);
+    axisCard_->body()->setContentsMargins(6, 6, 6, 4);
+    axisCard_->body()->addLayout(row);
+    axisCard_->hide();
+}
+
+void TimelinePanel::buildTable() {
+    table_ = new DataTable(u"timeline"_s, this);
+    table_->setAccessibleName(tr("Events"));
+    table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    table_->setUp(&filter_, false);
+    table_->setStretchColumn(TimelineModel::what);
+    table_->setItemDelegateForColumn(TimelineModel::what, new EventMessageDelegate(table_));
+    table_->horizontalHeader()->hide();
+    const auto openRow = [this](const QModelIndex& index) {
+        details_->setChecked(false); // The page needs the space again.
+        goToObject(cluster_, model_.group(filter_.mapToSource(index).row()));
+    };
+    connect(table_, &DataTable::rowActivated, this, openRow);
+    connect(table_, &QAbstractItemView::clicked, this, [openRow](const QModelIndex& index) {
+        if (index.column() == TimelineModel::object) openRow(index);
+    });
+    connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &TimelinePanel::onCurrentChanged);
+    const QScrollBar* bar = table_->verticalScrollBar();
+    connect(bar, &QScrollBar::valueChanged, this,
+            [this, bar](int value) { following_ = value == bar->maximum(); });
+    connect(bar, &QScrollBar::rangeChanged, this, &TimelinePanel::followNewest);
+    connect(&filter_, &QAbstractItemModel::rowsInserted, this, &TimelinePanel::followNewest);
+}
+
+void TimelinePanel::followNewest() {
+    // The table updates its scroll range only after the model's signal.
+    QTimer::singleShot(0, this, [this] {
+        if (following_) table_->scrollToBottom();
+    });
+}
+
+bool TimelinePanel::needsHeight() const {
+    return details_->isChecked();
+}
+
+void TimelinePanel::showDetails(bool shown) {
+    axisCard_->setVisible(shown);
+    emit needsHeightChanged();
+    refresh();
+    onCurrentChanged(table_->currentIndex());
+}
+
+QWidget* TimelinePanel::buildPastStateCard() {
+    pastStateCard_ = new Card(tr("Past cluster state"), this);
+    pastStateCard_->header()->addWidget(
+        makeLinkButton(tr("Back to now"), "backToNow", pastStateCard_, [this] { hidePastState(); }));
+    canvas_ = new AzCanvas(pastStateCard_);
+    canvas_->setReadOnly();
+    auto* scroll = new QScrollArea(pastStateCard_);
+    QVBoxLayout* column = beginScrolling(scroll);
+    column->addWidget(canvas_);
+    column->addStretch(1);
+    pastStateCard_->body()->addWidget(scroll, 1);
+    pastStateCard_->hide();
+    return pastStateCard_;
+}
+
+void TimelinePanel::open(const QStringList& path) {
+    if (path.isEmpty() || model_.rowCount() == 0) return;
+    emit empty_->triggered(); // Clears the filters.
+    details_->setChecked(true);
+    const auto distance = [&, time = path[0].toLongLong()](int row) {
+        return std::max<qint64>({0, model_.group(row).timeMs - time, time - model_.group(row).lastMs});
+    };
+    int nearest = 0;
+    for (int row = 1; row < model_.rowCount(); ++row)
+        if (distance(row) < distance(nearest)) nearest = row;
+    following_ = false;
+    QTimer::singleShot(0, this, [this, nearest] { emit axis_->rowSelected(nearest); });
+}
+
+void TimelinePanel::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    refresh();
+    followNewest();
+}
+
+void TimelinePanel::refreshSoon() {
+    if (!isVisible()) return;
+    if (stack_->currentWidget() == empty_ && filter_.rowCount() > 0) return refresh();
+    if (!refreshTimer_.isActive()) refreshTimer_.start();
+}
+
+void TimelinePanel::filterByChips() {
+    std::set<TimelineKind> kinds;
+    for (const FilterChip* chip : chips_)
+        if (chip->isChecked()) kinds.insert(static_cast<TimelineKind>(chip->key()));
+    filter_.setKinds(std::move(kinds));
+    refresh();
+}
+
+void TimelinePanel::refresh() {
+    std::vector<qint64> counts(timelineKinds);
+    for (int row = 0; row < model_.rowCount(); ++row)
+        counts[static_cast<std::size_t>(model_.group(row).kind)] += model_.group(row).count;
+    for (FilterChip* chip : chips_) {
+        const qint64 count = counts[static_cast<std::size_t>(chip->key())];
+        chip->setCount(count);
+        chip->setVisible(count > 0 || chip->isChecked());
+    }
+    std::vector<TimelineMark> marks;
+    qint64 last = QDateTime::currentMSecsSinceEpoch();
+    for (int row = 0; needsHeight() && row < filter_.rowCount(); ++row) {
+        const int source = filter_.mapToSource(filter_.index(row, 0)).row();
+        const TimelineGroup& it = model_.group(source);
+        marks.push_back({it.timeMs, static_cast<int>(it.kind), it.count, source, severityOf(it.event)});
+    }
+    std::stable_sort(marks.begin(), marks.end(),
+                     [](const auto& a, const auto& b) { return a.timeMs < b.timeMs; });
+    QStringList lanes;
+    for (int kind = 0; kind < timelineKinds; ++kind) lanes << displayName(static_cast<TimelineKind>(kind));
+    axis_->setMarks(std::move(marks), lanes);
+    axis_->setWindow(last, qint64{60'000} * range_->number());
+    stack_->setCurrentWidget(filter_.rowCount() > 0 ? static_cast<QWidget*>(table_) : empty_);
+    if (filter_.rowCount() > 0) return;
+    if (model_.rowCount() > 0)
+        empty_->set(u"search"_s, tr("No matching events"), {}, tr("Show all events"));
+    else
+        empty_->set(u"log"_s, tr("No events yet"),
+                    tr("Elections, ISR changes, faults and settings appear here as they happen."), {});
+}
+
+void TimelinePanel::onCurrentChanged(const QModelIndex& index) {
+    const QModelIndex at = filter_.mapToSource(index);
+    if (!at.isValid()) return pastStateCard_->hide();
+    following_ = following_ && !needsHeight();
+    const TimelineGroup& group = model_.group(at.row());
+    axis_->setCurrentRow(at.row());
+    History& history = History::of(cluster_.bridge());
+    // For an earlier run, only the event was saved, not the state of the cluster.
+    if (!needsHeight() || history.isReplayed(group.last)) {
+        pastMs_ = 0;
+        return pastStateCard_->hide();
+    }
+    pastMs_ = history.receivedMs(group.last) + max_update_delay_ms;
+    const api::RowStore rows = history.at(pastMs_);
+    pastStateCard_->setTitle(
+        tr("The cluster at %1").arg(format::timeWithDate(group.lastMs, QDateTime::currentMSecsSinceEpoch())));
+    pastStateCard_->setSubtitle(group.message());
+    canvas_->setRows(rows, group.lastMs);
+    if (!pastStateCard_->isHidden()) return;
+    pastStateCard_->show();
+    // Give the diagram most of the space, but keep a few rows visible.
+    split_->setSizes({height() / 4, height() * 3 / 4});
+    QTimer::singleShot(0, table_, [this] { table_->scrollTo(table_->currentIndex()); });
+}
+
+void TimelinePanel::hidePastState() {
+    pastMs_ = 0;
+    pastStateCard_->hide();
+    axis_->setCurrentRow(-1);
+    table_->selectionModel()->clear();
+    following_ = true;
+    followNewest();
+}
+
+} // namespace ui
