@@ -185,14 +185,16 @@ private:
 
 using HighWatermarks = std::map<std::string_view, std::vector<std::int64_t>>;
 
-/// By topic and partition. A value is -1 while the partition's leader cannot be polled.
+/// By topic and partition. Without a leader, the last value stays, so that a sum of lags does not drop. It is
+/// -1 if there is none.
 HighWatermarks high_watermarks_of(const api::RowStore& rows) {
     HighWatermarks all;
     std::vector<std::int64_t>* of_topic = nullptr;
     for (std::string_view topic; const auto& [key, row] : rows.partitions) {
         if (!of_topic || topic != key.topic) of_topic = &all[topic = key.topic];
         if (key.partition == std::ssize(*of_topic))
-            of_topic->push_back(is_broker_up(rows, row.leader) ? row.high_watermark : -1);
+            of_topic->push_back(row.high_watermark > 0 || is_broker_up(rows, row.leader) ? row.high_watermark
+                                                                                         : -1);
     }
     return all;
 }

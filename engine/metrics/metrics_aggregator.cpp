@@ -257,7 +257,7 @@ void MetricsAggregator::take(Sample sample) {
 }
 
 void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machine) {
-    snapshot_ = std::move(snapshot);
+    const ClusterSnapshot previous = std::exchange(snapshot_, std::move(snapshot));
     machine_ = machine;
     points_.clear();
     points_.push_back({{"ActiveControllerCount"}, snapshot_.controller_is_active ? 1.0 : 0.0});
@@ -284,7 +284,7 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
     }
     for (const auto& [id, broker] : brokers_)
         if (broker.seconds_since_sample == 0) BrokerPoints(broker, points_).add_topics();
-    add_lags();
+    add_lags(previous.high_watermarks);
 }
 
 std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::PartitionKey& key) const {
@@ -296,7 +296,7 @@ std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::Partiti
     return highest;
 }
 
-void MetricsAggregator::add_lags() {
+void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>& previous) {
     struct Lag {
         double sum = 0, max_lag = 0, longest = 0;
         bool has_pace = true;
@@ -315,9 +315,14 @@ void MetricsAggregator::add_lags() {
             ++pace.seconds_since_commit;
             if (at.offset != pace.offset)
                 pace = {at.offset, at.offset - pace.offset, pace.seconds_since_commit, 0};
-            const auto end = high_watermark(key.second);
-            if (!end) continue;
-            const auto lag = static_cast<double>(std::max<std::int64_t>(0, *end - at.offset));
+            const auto row = snapshot_.high_watermarks.find(key.second);
+            if (row == snapshot_.high_watermarks.end()) continue;
+            // The leader's sample is from the same moment as the commits. During a leader change it is
+            // missing or stale.
+            std::int64_t end = high_watermark(key.second).value_or(row->second);
+            if (const auto known = previous.find(key.second); known != previous.end())
+                end = std::max(end, std::min(known->second, row->second));
+            const auto lag = static_cast<double>(std::max<std::int64_t>(0, end - at.offset));
             Lag& topic = topics[at.topic];
             topic.sum += lag;
             topic.max_lag = std::max(topic.max_lag, lag);

@@ -31,6 +31,8 @@ struct ClusterSnapshot {
     std::vector<api::GroupRow> groups;
     std::vector<std::string> cut_azs;
     std::map<std::int32_t, std::int64_t> reassigning; ///< Partitions that are being reassigned, by leader.
+    /// Of the partitions in `groups`. They stay known while a partition has no leader.
+    std::map<api::PartitionKey, std::int64_t> high_watermarks;
 };
 
 struct BrokerMetrics {
@@ -81,7 +83,8 @@ private:
         std::int64_t step = 0, commit_interval_s = 1; ///< Records and seconds between the last two commits.
         std::int64_t seconds_since_commit = 0;        ///< Seconds since the last commit.
     };
-    void add_lags();
+    /// `previous` is the last snapshot's high watermarks.
+    void add_lags(const std::map<api::PartitionKey, std::int64_t>& previous);
 
     std::map<std::int32_t, BrokerMetrics> brokers_;
     ClusterSnapshot snapshot_;

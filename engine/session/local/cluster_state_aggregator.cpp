@@ -350,7 +350,16 @@ metrics::ClusterSnapshot ClusterStateAggregator::snapshot() const {
         }
     }
     for (const auto& [id, broker] : brokers_) result.brokers.push_back(broker.row);
-    for (const auto& [id, row] : groups_) result.groups.push_back(row);
+    for (const auto& [id, group] : groups_) {
+        result.groups.push_back(group);
+        for (const api::GroupOffset& place : group.offsets) {
+            const auto topic = topics_.find(place.topic);
+            const auto index = static_cast<std::size_t>(place.partition);
+            if (topic == topics_.end() || index >= topic->second.partitions.size()) continue;
+            const api::PartitionRow& row = topic->second.partitions[index];
+            result.high_watermarks[row.key] = row.high_watermark;
+        }
+    }
     for (const auto& [name, row] : azs_)
         if (row.cut) result.cut_azs.push_back(name);
     return result;
@@ -515,8 +524,10 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     if (report.leader_epoch < row.leader_epoch) return;
     topic.reports[index] = report;
     row.log_start_offset = report.log_start_offset;
-    row.high_watermark = report.high_watermark;
-    row.last_stable_offset = report.last_stable_offset;
+    // A new leader's high watermark is behind until its followers have fetched (KIP-207).
+    row.high_watermark = std::max(report.high_watermark, std::min(known.end, report.log_end_offset));
+    row.last_stable_offset =
+        report.last_stable_offset == report.high_watermark ? row.high_watermark : report.last_stable_offset;
     row.log_end_offset = report.log_end_offset;
     row.size = report.size;
     row.bytes_in_rate = report.bytes_in_rate;
@@ -550,7 +561,8 @@ void ClusterStateAggregator::publish_topic(Topic& topic) {
         // Only leaders report sizes, so each follower counts as a full copy.
         row.size += report.size * std::ssize(topic.partitions[i].replicas);
         if (report.remote) row.remote_size += report.remote->size;
-        row.records += report.high_watermark - report.log_start_offset;
+        if (!report.topic.empty())
+            row.records += topic.partitions[i].high_watermark - report.log_start_offset;
         row.bytes_in_rate += report.bytes_in_rate;
         row.records_in_rate += report.records_in_rate;
         if (report.last_record_ms)

@@ -127,6 +127,18 @@ private slots:
         run.report_leader(6, 121, 121);
         QCOMPARE(run.lost().committed, 379);
     }
+    void the_high_watermark_of_a_row_falls_only_if_records_were_lost() {
+        AggregatorRunFixture run;
+        run.report_topic(4);
+        run.report_leader(4, 0, 500);
+        run.report_topic(5);
+        run.report_leader(5, 510, 510, 90);
+        QCOMPARE(run.aggregator.rows().partitions.at(0).high_watermark, 500);
+        QCOMPARE(run.aggregator.rows().topics.at(0).records, 500);
+        run.report_topic(6);
+        run.report_leader(6, 121, 130, 121);
+        QCOMPARE(run.aggregator.rows().partitions.at(0).high_watermark, 121);
+    }
     void a_short_log_on_a_starting_broker_is_not_yet_a_loss() {
         AggregatorRunFixture run;
         run.report_topic(4);

@@ -167,8 +167,9 @@ private slots:
         QCOMPARE(point_value(points, {"UnderMinIsrPartitionCount", 1}), 1);
         QCOMPARE(point_value(points, {"LeaderCount", 2}), absent);
         QCOMPARE(point_value(points, {"KafkaDataLogsDiskUsed", 1}), absent);
-        QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}), 40);
-        QCOMPARE(point_value(points, {"MaxOffsetLag", 0, "orders", "billing"}), 30);
+        QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}),
+                 140); // Includes the offline one.
+        QCOMPARE(point_value(points, {"MaxOffsetLag", 0, "orders", "billing"}), 100);
     }
 
     void with_zookeeper_the_metadata_names_the_controller() {
@@ -208,7 +209,7 @@ private slots:
         QVERIFY(source.is_complete());
         QCOMPARE(point_value(points, {"MessagesInPerSec", 1}), 7);
         QCOMPARE(point_value(points, {"MessagesInPerSec", 0, "orders"}), 14);
-        QCOMPARE(point_value(points, {"EstimatedMaxTimeLag", 0, "orders", "billing"}), 1);
+        QCOMPARE(point_value(points, {"EstimatedMaxTimeLag", 0, "orders", "billing"}), 6);
         const auto scraped =
             source.tick(rows, {*rows.cluster.external}, {{{"MessagesInPerSec", 1}, 8}}, polled_at_ms + 1000);
         QCOMPARE(std::ranges::count(scraped, api::Series{"MessagesInPerSec", 1}, &api::Point::series), 1);

@@ -28,7 +28,8 @@ metrics::Sample partition_leader_sample(std::int64_t high_watermark, std::int64_
 metrics::ClusterSnapshot committed_to(std::int64_t offset) {
     return {.controller_is_active = true,
             .brokers = {{.id = 1, .disk_size = 1}},
-            .groups = {{"billing", "Stable", 1, {{"orders", 0, offset}}}}};
+            .groups = {{"billing", "Stable", 1, {{"orders", 0, offset}}}},
+            .high_watermarks = {{{"orders", 0}, 1000}}};
 }
 
 /// Returns -1 if the metric has no point.
@@ -143,6 +144,19 @@ private slots:
         aggregator.tick(committed_to(0), {});
         QCOMPARE(value_of(aggregator, "BytesInPerSec"), 30);
         QCOMPARE(value_of(aggregator, "LeaderCount"), 1);
+    }
+
+    void the_lag_does_not_drop_while_no_broker_reports_that_it_leads() {
+        metrics::MetricsAggregator aggregator;
+        metrics::Sample resigned = partition_leader_sample(1000, 0);
+        resigned.replicas[0].second->leads = false;
+        aggregator.take(resigned);
+        aggregator.tick(committed_to(300), {});
+        QCOMPARE(value_of(aggregator, "SumOffsetLag"), 700);
+        aggregator.take(
+            partition_leader_sample(400, 0)); // A new leader whose followers have not fetched yet.
+        aggregator.tick(committed_to(300), {});
+        QCOMPARE(value_of(aggregator, "SumOffsetLag"), 700);
     }
 
     void the_estimated_time_lag_follows_the_commit_rate() {
