@@ -4,6 +4,23 @@
 
 namespace api {
 
+std::optional<std::int64_t> lag_of(const RowStore& rows, const GroupOffset& committed) {
+    const auto found = rows.partitions.find({committed.topic, committed.partition});
+    if (found == rows.partitions.end()) return std::nullopt;
+    const std::int64_t end = found->second.high_watermark;
+    return end - std::min(end, std::max<std::int64_t>(0, committed.offset));
+}
+
+std::optional<std::int64_t> lag_of(const RowStore& rows, const std::vector<GroupOffset>& committed,
+                                   std::string_view topic) {
+    std::optional<std::int64_t> sum;
+    for (const GroupOffset& place : committed) {
+        if (!topic.empty() && place.topic != topic) continue;
+        if (const auto lag = lag_of(rows, place)) sum = sum.value_or(0) + *lag;
+    }
+    return sum;
+}
+
 std::optional<std::int64_t> lag_of(const RowStore& rows, const LoadGeneratorRow& generator) {
     const auto* plan = std::get_if<ConsumerPlan>(&generator.plan);
     if (!plan || generator.partitions.empty()) return std::nullopt;

@@ -1,5 +1,7 @@
 #include "ui/core/bridge/group_lags.h"
 
+#include "api/analysis/progress.h"
+
 #include <QDateTime>
 #include <algorithm>
 #include <numeric>
@@ -42,13 +44,11 @@ void GroupLags::update(qint64 nowMs) {
     std::erase_if(seriesByGroup_, gone);
     std::erase_if(partitionCounts_, gone);
     for (const auto& [key, row] : groups) {
-        qint64 all = 0;
-        for (const api::GroupOffset& place : row.offsets) all += lag(bridge_, place).value_or(0);
         // A partition's first commit makes its lag visible. Restart the series so that this is not seen as
         // growth.
         if (std::exchange(partitionCounts_[key.id], row.offsets.size()) != row.offsets.size())
             seriesByGroup_.erase(key.id);
-        extend(seriesByGroup_[key.id], all, nowMs);
+        extend(seriesByGroup_[key.id], api::lag_of(bridge_.rows(), row.offsets).value_or(0), nowMs);
     }
 }
 
@@ -78,12 +78,6 @@ std::optional<qint64> GroupLags::trend(const Line& line) {
         return sum / std::max<qint64>(1, to - from);
     };
     return mean(line.end() - half, line.end()) - mean(line.begin(), line.begin() + half);
-}
-
-std::optional<qint64> GroupLags::lag(const SessionBridge& bridge, const api::GroupOffset& place) {
-    const auto found = bridge.partitions().find({place.topic, place.partition});
-    if (found == bridge.partitions().end()) return std::nullopt;
-    return std::max<qint64>(0, found->second.high_watermark - place.offset);
 }
 
 } // namespace ui

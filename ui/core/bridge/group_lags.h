@@ -24,8 +24,6 @@ public:
     void update(qint64 nowMs);
     /// The mean lag of the newer half minus that of the older half; nullopt if the series is too short.
     static std::optional<qint64> trend(const Line& line);
-    /// The lag of one committed offset, in records; nullopt if the partition no longer exists.
-    static std::optional<qint64> lag(const SessionBridge& bridge, const api::GroupOffset& place);
 
 private:
     explicit GroupLags(SessionBridge& bridge);

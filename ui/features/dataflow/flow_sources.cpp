@@ -1,5 +1,6 @@
 #include "ui/features/dataflow/flow_sources.h"
 
+#include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
@@ -77,7 +78,8 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
         FlowGroup& group = all[id] = {.members = members, .isLagRising = isLagRising(lags.find(id))};
         for (const api::GroupOffset& place : offsets) {
             std::optional<qint64>& sum = group.topics[place.topic].lag;
-            if (const auto lag = GroupLags::lag(bridge, place); lag && knowsLag) sum = sum.value_or(0) + *lag;
+            if (const auto lag = api::lag_of(bridge.rows(), place); lag && knowsLag)
+                sum = sum.value_or(0) + *lag;
         }
         for (const auto& [topic, rate] : commitRates_.sample(id, offsets, now))
             group.topics[topic].commitRate = rate;

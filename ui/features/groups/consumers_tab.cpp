@@ -1,5 +1,6 @@
 #include "ui/features/groups/consumers_tab.h"
 
+#include "api/analysis/progress.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -20,11 +21,9 @@ namespace {
 struct TopicConsumption {
     qint64 members = 0;
     std::set<std::int32_t> partitions; ///< Assigned or committed.
-    std::optional<qint64> lag;         ///< Unset if nothing is committed.
 };
 
-TopicConsumption consumptionOf(const ClusterContext& cluster, const api::Group& group,
-                               const std::string& topic) {
+TopicConsumption consumptionOf(const api::Group& group, const std::string& topic) {
     TopicConsumption found;
     for (const api::GroupMember& member : group.members) {
         if (std::ranges::count(member.partitions, topic, &api::GroupMember::Partition::topic) > 0)
@@ -32,11 +31,8 @@ TopicConsumption consumptionOf(const ClusterContext& cluster, const api::Group& 
         for (const auto& assigned : member.partitions)
             if (assigned.topic == topic) found.partitions.insert(assigned.partition);
     }
-    for (const api::GroupOffset& committed : group.offsets) {
-        if (committed.topic != topic) continue;
-        found.partitions.insert(committed.partition);
-        if (const auto lag = groupLag(cluster, committed)) found.lag = found.lag.value_or(0) + *lag;
-    }
+    for (const api::GroupOffset& committed : group.offsets)
+        if (committed.topic == topic) found.partitions.insert(committed.partition);
     return found;
 }
 
@@ -64,7 +60,7 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
 void ConsumersTab::refresh() {
     std::vector<Line> lines;
     for (const api::Group& group : poller_->groups()) {
-        const TopicConsumption it = consumptionOf(cluster_, group, topic_);
+        const TopicConsumption it = consumptionOf(group, topic_);
         if (it.partitions.empty()) continue;
         lines.push_back(
             {qt(group.id),
@@ -72,7 +68,8 @@ void ConsumersTab::refresh() {
               {groupStateText(group.state), {}, groupStateHelp(group.state)},
               countCell(it.members, tr("Members that are assigned partitions of this topic")),
               countCell(std::ssize(it.partitions), tr("Partitions with a member or a committed offset")),
-              countCell(it.lag, tr("Records of this topic that the group has not consumed yet"))}});
+              countCell(api::lag_of(cluster_.bridge().rows(), group.offsets, topic_),
+                        tr("Records of this topic that the group has not consumed yet"))}});
     }
     if (lines.empty()) showEmptyState();
     list_->set(std::move(lines));

@@ -1,5 +1,6 @@
 #include "ui/features/groups/group_page.h"
 
+#include "api/analysis/progress.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
@@ -114,7 +115,7 @@ void GroupPage::refresh() {
 void GroupPage::showFacts() {
     const api::Group* it = group();
     if (!it) return summaryLabel_->clear();
-    const qint64 lag = groupLag(cluster_, *it);
+    const qint64 lag = api::lag_of(cluster_.bridge().rows(), it->offsets).value_or(0);
     QString behind = lag == 1 ? tr("1 record behind") : tr("%1 records behind").arg(format::number(lag));
     if (const auto ms = partitionsTab_->behindMs(); ms && lag > 0)
         behind = tr("%1, %2").arg(behind, format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000));

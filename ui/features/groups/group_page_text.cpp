@@ -1,6 +1,5 @@
 #include "ui/features/groups/group_page_text.h"
 
-#include "ui/core/bridge/group_lags.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 
@@ -35,16 +34,6 @@ QString groupStateHelp(const std::string& state) {
     if (state == "CompletingRebalance")
         return GroupPageText::tr("Members are waiting for their assignments.");
     return {};
-}
-
-std::optional<qint64> groupLag(const ClusterContext& cluster, const api::GroupOffset& place) {
-    return GroupLags::lag(cluster.bridge(), place);
-}
-
-qint64 groupLag(const ClusterContext& cluster, const api::Group& group) {
-    qint64 all = 0;
-    for (const api::GroupOffset& place : group.offsets) all += groupLag(cluster, place).value_or(0);
-    return all;
 }
 
 QString memberCount(std::size_t members) {

@@ -1,10 +1,9 @@
 #pragma once
-// Shared helpers for a consumer group's state text and lag. UI thread.
+// Shared helpers for a consumer group's state text and offsets. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 
 #include <QString>
-#include <optional>
 
 namespace ui {
 
@@ -12,11 +11,6 @@ namespace ui {
 QString groupStateText(const std::string& state);
 /// A one-sentence explanation of the state.
 QString groupStateHelp(const std::string& state);
-
-/// The lag in one partition, or nullopt if the partition no longer exists.
-std::optional<qint64> groupLag(const ClusterContext& cluster, const api::GroupOffset& place);
-/// The total lag over all partitions.
-qint64 groupLag(const ClusterContext& cluster, const api::Group& group);
 
 /// "2 members"
 QString memberCount(std::size_t members);

@@ -1,6 +1,7 @@
 #include "ui/features/groups/group_partitions_tab.h"
 
 #include "api/analysis/group_outcome.h"
+#include "api/analysis/progress.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"
@@ -125,7 +126,8 @@ void GroupPartitionsTab::showPartitions() {
         std::optional<qint64> end, lag;
         if (row != cluster_.bridge().partitions().end()) end = row->second.high_watermark;
         if (place.committed)
-            lag = groupLag(cluster_, api::GroupOffset{key.topic, key.partition, *place.committed});
+            lag = api::lag_of(cluster_.bridge().rows(),
+                              api::GroupOffset{key.topic, key.partition, *place.committed});
         lines.push_back({u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
                          {{qt(key.topic), {}, {}},
                           {QString::number(key.partition), key.partition, {}},
@@ -162,7 +164,7 @@ void GroupPartitionsTab::requestRecordTimes() {
         const auto known = nextRecords_.find({place.topic, place.partition});
         if (known != nextRecords_.end() && known->second.offset == place.offset && known->second.timeMs)
             continue;
-        if (groupLag(cluster_, place).value_or(0) > 0) request.places.push_back(place);
+        if (api::lag_of(cluster_.bridge().rows(), place).value_or(0) > 0) request.places.push_back(place);
         if (request.places.size() == max_time_lookups) break;
     }
     if (request.places.empty()) return;
@@ -186,7 +188,8 @@ std::optional<qint64> GroupPartitionsTab::behindMs() const {
     std::optional<qint64> oldest;
     for (const api::GroupOffset& place : group_.offsets) {
         const auto next = nextRecords_.find({place.topic, place.partition});
-        if (next == nextRecords_.end() || !next->second.timeMs || groupLag(cluster_, place).value_or(0) == 0)
+        if (next == nextRecords_.end() || !next->second.timeMs ||
+            api::lag_of(cluster_.bridge().rows(), place).value_or(0) == 0)
             continue;
         oldest = std::min(oldest.value_or(*next->second.timeMs), *next->second.timeMs);
     }

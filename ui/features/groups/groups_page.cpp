@@ -1,5 +1,6 @@
 #include "ui/features/groups/groups_page.h"
 
+#include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -102,8 +103,8 @@ void GroupsPage::refresh() {
     GroupLags& lags = GroupLags::of(cluster_.bridge());
     lags.update(QDateTime::currentMSecsSinceEpoch());
     for (const api::Group& group : groupPoller_->groups()) {
-        const qint64 lag = groupLag(cluster_, group);
-        behind += lag;
+        const std::optional<qint64> lag = api::lag_of(cluster_.bridge().rows(), group.offsets);
+        behind += lag.value_or(0);
         const auto members = static_cast<qlonglong>(group.members.size());
         const auto textCell = [](const std::string& word) {
             return LineCell{word.empty() ? QString(format::none) : qt(word), {}, {}};
@@ -116,8 +117,7 @@ void GroupsPage::refresh() {
               textCell(group.type),
               textCell(group.protocol),
               {format::number(members), members, {}},
-              {group.offsets.empty() && lag == 0 ? QString(format::none) : format::number(lag), lag,
-               tr("Records that the group has not consumed yet")},
+              countCell(lag, tr("Records that the group has not consumed yet")),
               {trendArrow(line), line ? GroupLags::trend(*line).value_or(0) : 0, trendText(line)}}});
     }
     model_.set(std::move(lines));

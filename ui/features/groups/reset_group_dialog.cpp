@@ -1,5 +1,6 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
+#include "api/analysis/progress.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
@@ -126,7 +127,7 @@ void ResetGroupDialog::findTime() {
     api::FindOffsets request{{}, *wanted};
     for (const api::GroupOffset& place :
          groupOffsetsOf(cluster_, group_)) // A deleted topic would stall the request.
-        if (groupLag(cluster_, place)) request.places.push_back(place);
+        if (api::lag_of(cluster_.bridge().rows(), place)) request.places.push_back(place);
     showPlanError(tr("Looking up offsets…"));
     cluster_.bridge().submit(
         std::move(request), this, [this, number = requestSequence_](const api::ResponseBody& response) {
@@ -225,7 +226,9 @@ void ResetGroupDialog::showPlan() {
     std::vector<Line> lines;
     for (const auto& [key, place] : places) {
         std::optional<qint64> left;
-        if (place.after) left = groupLag(cluster_, api::GroupOffset{key.topic, key.partition, *place.after});
+        if (place.after)
+            left = api::lag_of(cluster_.bridge().rows(),
+                               api::GroupOffset{key.topic, key.partition, *place.after});
         lines.push_back({resetRowKey(key.topic, key.partition),
                          {{qt(key.topic), {}, {}},
                           idCell(key.partition),
