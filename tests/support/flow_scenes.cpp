@@ -1,6 +1,7 @@
 #include "support/flow_scenes.h"
 
 #include "support/pipeline_scenes.h"
+#include "ui/core/bridge/group_lags.h"
 #include "ui/features/dataflow/flow_view.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 
@@ -28,8 +29,21 @@ void denyFlow(api::TopicTraffic& traffic) {
     traffic.failing = true;
 }
 
+/// Gives each group with members three past commits at 655 records/s. The others stand still.
+void addFlowCommits(ui::SessionBridge& bridge) {
+    api::CommitRates& rates = ui::GroupLags::of(bridge).commitRates() = {};
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    for (const std::int64_t ago : {180, 120, 60, 0}) {
+        auto groups = bridge.groups();
+        for (auto& [key, group] : groups)
+            if (group.members > 0 && !group.offsets.empty()) group.offsets[0].offset -= 655 * ago;
+        rates.sample(groups, now - 1000 * ago);
+    }
+}
+
 ui::ClusterContext& showFlow(WindowFixture& f, ui::ClusterContext& cluster) {
     settle(f);
+    addFlowCommits(cluster.bridge());
     cluster.go(u"dataflow"_s);
     settle(f);
     settle(f);

@@ -7,7 +7,6 @@
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/connectors/connector_detail.h"
 #include "ui/features/connectors/connector_flow.h"
-#include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_painter.h"
 #include "ui/features/dataflow/flow_view.h"
 #include "ui/features/pipelines/pipeline_flow.h"
@@ -79,8 +78,9 @@ private slots:
     void current_and_former_members_fold_into_their_group() {
         auto inputs = flowInputs({flowRead("a", "in", 2), flowRead("gone", "in", 3)});
         inputs.traffic->back().groups = {"billing"};
-        inputs.groups["billing"] = {.topics = {{"in", {7}}}, .clientIds = {"a"}};
+        inputs.groups["billing"] = {.topics = {{"in", {}}}, .clientIds = {"a"}};
         QCOMPARE(flowEdges(inputs), u"in>billing 5"_s);
+        inputs.groups["billing"].topics["in"].lag = 7;
         QCOMPARE(ui::buildFlowGraph(inputs).edges.begin()->second.lag, 7);
     }
     void commit_rates_stand_in_where_fetches_cannot_be_attributed() {
@@ -91,11 +91,35 @@ private slots:
         inputs.traffic.reset();
         QCOMPARE(flowEdges(inputs), u"in>a 30, in>b"_s);
     }
-    void a_rewind_restarts_the_commit_rate() {
-        ui::CommitRates rates;
-        QVERIFY(rates.sample("g", {{"in", 0, 100}}, 0).empty());
-        QCOMPARE(rates.sample("g", {{"in", 0, 400}}, 10'000).at("in"), 30.0);
-        QVERIFY(rates.sample("g", {{"in", 0, 0}}, 20'000).empty());
+    void a_group_shows_what_it_commits_and_not_what_it_fetches() {
+        auto inputs = flowInputs({flowRead("eager", "in", 500)});
+        inputs.traffic->back().bytes_rate = 50'000;
+        inputs.groups["prefetching"] = {.topics = {{"in", {900, 20}}}, .clientIds = {"eager"}};
+        inputs.groups["buffered"] = {.topics = {{"in", {900, 31}}}, .clientIds = {"silent"}};
+        QCOMPARE(flowEdges(inputs), u"in>buffered 31, in>prefetching 20"_s);
+        QCOMPARE(ui::buildFlowGraph(inputs).edges.at({u"topic/in"_s, u"group/prefetching"_s}).bytesRate,
+                 2000);
+    }
+    void a_function_that_delivers_nothing_has_the_rate_zero() {
+        auto inputs = flowInputs({flowRead("lambda-1", "in", 5)});
+        inputs.stages = {{.node = {.id = u"f"_s, .name = u"f"_s, .health = ui::FlowHealth::failed},
+                          .groups = {u"mapping"_s},
+                          .clientIds = {u"lambda-1"_s}}};
+        inputs.groups["mapping"].topics["in"] = {};
+        QCOMPARE(flowEdges(inputs), u"in>f 0"_s);
+        inputs.groups["mapping"].topics["in"] = {70, 0};
+        QCOMPARE(flowEdges(inputs), u"in>f 0"_s);
+    }
+    void a_sink_connector_shows_what_it_delivers_on_both_sides() {
+        auto inputs = flowInputs({flowRead("connector-consumer-sink-0", "in", 90)});
+        inputs.groups["connect-sink"].topics["in"] = {3, 0};
+        api::ConnectorStatus sink{.ref = {"sink"}, .connector_class = "x.HttpSinkConnector"};
+        sink.config = {{"http.api.url", "https://hooks"}};
+        sink.topics = {"in"};
+        sink.consumer_group = "connect-sink";
+        sink.records_rate = 12;
+        inputs.stages = {ui::connectorStage(sink)};
+        QCOMPARE(flowEdges(inputs), u"in>sink 12, sink>hooks 12"_s);
     }
     void an_application_that_reads_and_writes_is_one_node_unless_its_client_id_is_a_default() {
         auto inputs = flowInputs({flowWrite("app-1f-StreamThread-1-producer", "out"),
@@ -108,7 +132,7 @@ private slots:
         auto inputs = flowInputs({flowRead("connector-consumer-sink-0", "in"),
                                   flowRead("connector-consumer-sink-1", "in"),
                                   flowRead("connector-consumer-sink-1-0", "in", 9)});
-        inputs.groups["connect-sink"].topics["in"].lag = 3;
+        inputs.groups["connect-sink"].topics["in"] = {};
         inputs.stages = {
             ui::connectorStage({.ref = {"sink"},
                                 .connector_class = "x.HttpSinkConnector",
@@ -138,7 +162,7 @@ private slots:
                                   flowWrite(one + "-1f-StreamThread-1-producer", internal),
                                   flowRead(ten + "-StreamThread-1-consumer", "in", 9)});
         inputs.topics.push_back({internal});
-        inputs.groups[one].topics = {{"in", {7}}, {internal, {30}}};
+        inputs.groups[one].topics = {{"in", {7, 5}}, {internal, {30}}};
         inputs.stages = {
             ui::sqlQueryStage({.id = "Q_1", .state = "RUNNING", .group = one}, inputs.groups[one]),
             ui::sqlQueryStage({.id = "Q_10", .group = ten, .sink_topics = {"out"}}, {})};

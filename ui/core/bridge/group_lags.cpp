@@ -23,9 +23,13 @@ GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) 
     connect(&timer_, &QTimer::timeout, this, [this] { update(QDateTime::currentMSecsSinceEpoch()); });
     connect(&bridge, &SessionBridge::reset, this, [this] {
         seriesByGroup_.clear();
+        commitRates_ = {};
         lastUpdateMs_ = 0;
     });
-    connect(&bridge, &SessionBridge::groupsChanged, this, &GroupLags::updateSoon);
+    connect(&bridge, &SessionBridge::groupsChanged, this, [this] {
+        commitRates_.sample(bridge_.groups(), QDateTime::currentMSecsSinceEpoch());
+        updateSoon();
+    });
     connect(&bridge, &SessionBridge::partitionsChanged, this, &GroupLags::updateSoon);
 }
 

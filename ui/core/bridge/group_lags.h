@@ -1,7 +1,8 @@
 #pragma once
-// The total lag of each consumer group over the last few minutes. It is computed from the rows that the
-// brokers report, so an idle cluster costs nothing. UI thread.
+// The total lag and the commit rates of each consumer group over the last few minutes. They are computed from
+// the rows that the brokers report, so an idle cluster costs nothing. UI thread.
 
+#include "api/analysis/commit_rates.h"
 #include "ui/core/bridge/lag_history.h"
 
 #include <QString>
@@ -24,6 +25,7 @@ public:
     void update(qint64 nowMs);
     /// The mean lag of the newer half minus that of the older half; nullopt if the series is too short.
     static std::optional<qint64> trend(const Line& line);
+    api::CommitRates& commitRates() { return commitRates_; }
 
 private:
     explicit GroupLags(SessionBridge& bridge);
@@ -33,6 +35,7 @@ private:
     SessionBridge& bridge_;
     std::map<std::string, Line> seriesByGroup_;
     std::map<std::string, std::size_t> partitionCounts_; ///< The number of partitions in each group's series.
+    api::CommitRates commitRates_;
     qint64 lastUpdateMs_ = 0;
     QTimer timer_;
 };

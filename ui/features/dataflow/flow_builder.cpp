@@ -59,9 +59,12 @@ public:
         for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
         if (inputs_.traffic)
             for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
-        for (const auto& [key, rate] : commitRates_) {
-            graph_.edges[key].recordsRate = rate;
-            graph_.edges[key].bytesRate.reset();
+        for (const auto& [key, rate] : progress_) {
+            FlowEdge& edge = graph_.edges[key];
+            const double fetched = std::exchange(edge.recordsRate, rate).value_or(0);
+            // The fetches still tell the size of a record.
+            edge.bytesRate =
+                rate && fetched > 0 ? std::optional(*edge.bytesRate * *rate / fetched) : std::nullopt;
         }
         return std::move(graph_);
     }
@@ -110,6 +113,9 @@ private:
         }
         if (stage.source) graph_.edges[{addNode(*stage.source), id}].recordsRate = stage.recordsRate;
         if (stage.sink) graph_.edges[{id, addNode(*stage.sink)}].recordsRate = stage.recordsRate;
+        // A sink counts what it delivers, which is more current than its commits.
+        if (stage.recordsRate && stage.reads.size() == 1 && hasTopic(stage.reads.first()))
+            progress_[{topicNodeId(stage.reads.first()), id}] = stage.recordsRate;
         for (const QString& group : stage.groups)
             if (!group.isEmpty()) groupNodes_[group] = id;
         for (const QString& client : stage.clientIds)
@@ -131,7 +137,12 @@ private:
             FlowEdge& edge = topicEdge(node, qt(name), false);
             edge.lag = topic.lag;
             if (topic.lag > 0) edge.health = graph_.nodes[node].health;
-            if (!inputs_.traffic) edge.recordsRate = topic.commitRate;
+            // Without a commit, only fetches can show a rate, unless the consumer is known to have failed.
+            const FlowEdgeKey key(topicNodeId(qt(name)), node);
+            if (topic.lag || topic.commitRate)
+                progress_.try_emplace(key, topic.commitRate);
+            else if (graph_.nodes[node].health == FlowHealth::failed)
+                progress_.try_emplace(key, 0);
         }
         if (!groupNodes_.contains(qt(id))) return;
         for (const std::string& client : group.clientIds) groupsByClient_[client].push_back(id);
@@ -186,9 +197,6 @@ private:
             return count(stage, traffic);
         const std::vector<std::string> groups = groupsOf(traffic);
         if (groups.size() == 1) return count(groupNodes_[qt(groups.front())], traffic);
-        for (const std::string& id : groups)
-            commitRates_[{topicNodeId(topic), groupNodes_[qt(id)]}] =
-                inputs_.groups.at(id).topics.at(traffic.topic).commitRate;
         if (!groups.empty()) return;
         const QString application = applicationOf(traffic);
         if (application.isEmpty() && traffic.client_id.starts_with(base::sql_prefix)) return;
@@ -216,8 +224,8 @@ private:
     QHash<QString, QString> groupNodes_, stagesByClient_, stagesByApplication_; ///< The values are node IDs.
     std::map<std::string, std::vector<std::string>> groupsByClient_;
     std::map<std::pair<QString, bool>, QStringList> sessionClientUsers_; ///< By topic and direction.
-    /// For groups that share a client ID and a topic, so that their fetches cannot be told apart.
-    std::map<FlowEdgeKey, std::optional<double>> commitRates_;
+    /// The records per second that are committed or delivered. They replace the rates of fetches.
+    std::map<FlowEdgeKey, std::optional<double>> progress_;
 };
 
 } // namespace

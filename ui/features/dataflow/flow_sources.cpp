@@ -72,17 +72,14 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     const bool knowsLag = isKnown(bridge.cluster(), api::DataKind::offsets);
     GroupLags& lags = GroupLags::of(bridge);
     lags.update(now);
-    commitRates_.expire(now - windowSeconds_ * qint64{1000});
     std::map<std::string, FlowGroup> all;
     const auto add = [&](const std::string& id, int members, const std::vector<api::GroupOffset>& offsets) {
         FlowGroup& group = all[id] = {.members = members, .isLagRising = isLagRising(lags.find(id))};
-        for (const api::GroupOffset& place : offsets) {
-            std::optional<qint64>& sum = group.topics[place.topic].lag;
-            if (const auto lag = api::lag_of(bridge.rows(), place); lag && knowsLag)
-                sum = sum.value_or(0) + *lag;
-        }
-        for (const auto& [topic, rate] : commitRates_.sample(id, offsets, now))
-            group.topics[topic].commitRate = rate;
+        for (const api::GroupOffset& place : offsets)
+            if (!group.topics.contains(place.topic))
+                group.topics[place.topic] = {
+                    knowsLag ? api::lag_of(bridge.rows(), offsets, place.topic) : std::nullopt,
+                    lags.commitRates().rate(id, place.topic, windowSeconds_ * qint64{1000}, now)};
     };
     for (const auto& [key, row] : bridge.groups()) add(key.id, row.members, row.offsets);
     for (const api::Group& described : groups_.groups) {

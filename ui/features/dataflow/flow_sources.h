@@ -5,7 +5,6 @@
 #include "ui/core/panes/poller.h"
 
 #include "api/commands/group_commands.h"
-#include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_builder.h"
 
 #include <QMenu>
@@ -64,7 +63,6 @@ private:
     int windowSeconds_ = 60;
     api::TrafficResponse traffic_;
     api::GroupsResponse groups_;
-    CommitRates commitRates_;
     Poller* trafficPoller_;
     std::vector<const Poller*> reportedPollers_;
     std::vector<FlowContributor*> contributors_;
