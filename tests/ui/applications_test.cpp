@@ -151,6 +151,22 @@ private slots:
         QVERIFY(f.visibleText(page).contains(u"in flight"_s));
         QVERIFY(!f.visibleText(page).contains(u"No client errors"_s));
     }
+
+    void the_table_and_the_detail_count_redelivered_and_duplicated_records_alike() {
+        LoadGeneratorFixture f;
+        f.cluster.go(u"applications"_s);
+        f.session().feed().put(api::LoadGeneratorRow{
+            .id = 1, .name = "billing", .plan = ordersConsumerPlan(), .read_again = 86, .written_twice = 3});
+        f.settle();
+        auto* page = f.window().centralWidget();
+        const QAbstractItemModel* model = page->findChild<ui::DataTable*>()->model();
+        for (const int column : {6, 7}) {
+            const QString counter = model->headerData(column, Qt::Horizontal).toString().toLower() + u' ' +
+                                    model->index(0, column).data().toString();
+            QCOMPARE(counter, column == 6 ? u"redelivered 86"_s : u"duplicated 3"_s);
+            QVERIFY(f.visibleText(page).contains(counter));
+        }
+    }
     void a_load_generator_can_be_controlled_from_the_canvas() {
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 6, 60'000);

@@ -37,7 +37,8 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
                                                {tr("Records/s"), true},
                                                {tr("p99"), true},
                                                {tr("Lag"), true},
-                                               {tr("Duplicates"), true},
+                                               {tr("Redelivered"), true},
+                                               {tr("Duplicated"), true},
                                                {tr("Failed, lost"), true}}),
       errors_({{tr("Client error")}, {tr("Count"), true}, {tr("Last"), true}}) {
     sorted_.setSourceModel(&model_);
@@ -79,7 +80,7 @@ void LoadGeneratorsPage::buildTable() {
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setContextMenuPolicy(Qt::CustomContextMenu);
     table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&sorted_, {116, -110, 66, 72, 60, 52, 52, 90}, true);
+    table_->setUp(&sorted_, {116, -110, 66, 72, 60, 52, 52, 52, 90}, true);
     table_->fitTexts();
     table_->setTextElideMode(Qt::ElideMiddle);
     connect(table_, &DataTable::customContextMenuRequested, this, &LoadGeneratorsPage::showMenu);
@@ -130,9 +131,6 @@ const api::LoadGeneratorRow* LoadGeneratorsPage::current() const {
 }
 
 void LoadGeneratorsPage::refresh() {
-    const auto count = [](std::optional<qint64> value, const QString& help) {
-        return LineCell{value ? format::number(*value) : QString(format::none), value.value_or(-1), help};
-    };
     const auto time = [](std::optional<qint64> value, const QString& help) {
         return LineCell{value ? format::duration(*value) : QString(format::none), value.value_or(-1), help};
     };
@@ -145,7 +143,9 @@ void LoadGeneratorsPage::refresh() {
             writes ? tr("Time from sending a record to its acknowledgement, over the last 10 s")
                    : tr("Time from a record's timestamp until it is consumed, over the last 10 s");
         const bool isStuck = api::is_stuck(cluster_.bridge().rows(), row);
-        const auto twice = writes ? std::nullopt : std::optional<qint64>(row.read_again + row.written_twice);
+        const auto ofConsumer = [writes](qint64 value) {
+            return writes ? std::nullopt : std::optional(value);
+        };
         lines.push_back(
             {QString::number(key.id),
              {{qt(row.name), {}, {}},
@@ -153,11 +153,14 @@ void LoadGeneratorsPage::refresh() {
               {isStuck ? tr("no response") : displayName(row.state), {}, {}},
               {format::number(std::llround(row.rate)), row.rate, {}},
               time(row.p99_us, latency),
-              count(api::lag_of(cluster_.bridge().rows(), row), tr("Records not yet consumed")),
-              count(twice, tr("Duplicates: records redelivered to the group or written to the topic twice")),
-              count(writes ? row.failed : row.missing,
-                    writes ? tr("Records that were not acknowledged in time")
-                           : tr("Acknowledged records that the group never received"))}});
+              countCell(api::lag_of(cluster_.bridge().rows(), row),
+                        tr("Records of its partitions that it has not read yet, whatever it has committed")),
+              countCell(ofConsumer(row.read_again),
+                        tr("Records that a member of the group had already read")),
+              countCell(ofConsumer(row.written_twice), tr("Records that were written to the topic twice")),
+              countCell(writes ? row.failed : row.missing,
+                        writes ? tr("Records that were not acknowledged in time")
+                               : tr("Acknowledged records that the group never received"))}});
     }
     model_.set(std::move(lines));
     const int all = model_.rowCount();
