@@ -3,6 +3,7 @@
 #include "support/pipeline_scenes.h"
 #include "support/test_program.h"
 #include "tables.h"
+#include "ui/core/style/format.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
@@ -326,6 +327,19 @@ private slots:
         f.dialog()->close();
         QCOMPARE(f.calls("CancelComponentInstall"), 1);
     }
+    void a_component_that_the_cluster_runs_shows_the_same_memory_as_the_status_bar() {
+        PipelineWindow f;
+        f.setEmulator("{'name': 'sql', 'state': 'INSTALLED'}");
+        f.cluster.run(u"preferences.components"_s);
+        support::settle(f);
+        QTRY_COMPARE(f.column("components", 3), u"Installed"_s);
+        f.session().add_sample_sql();
+        support::settle(f);
+        QCOMPARE(f.column("components", 3), u"Running"_s);
+        QCOMPARE(f.column("components", 5), ui::format::bytes(109'000'000));
+        QVERIFY(f.shows(u"SQL "_s + f.column("components", 5)));
+    }
+
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
         f.setEmulator("{'process': {'state': 'RUNNING', 'memoryBytes': 88080384, 'cpuCores': 0.5}}");

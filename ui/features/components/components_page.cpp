@@ -23,16 +23,19 @@ QString componentProblem(const ComponentStatus& component) {
     return *component.process->state == "RUNNING" ? QString() : qt(*component.process->last_error);
 }
 
-Line componentLine(const ComponentStatus& it) {
-    const QString problem = componentProblem(it), none(format::none);
+/// The account runs the AWS emulator. Each cluster runs the other components itself, as its `service`.
+Line componentLine(const ComponentStatus& it, const api::ServiceStatus& service) {
+    const QString problem = componentProblem(it);
+    const qint64 memory = *it.process->memory_bytes + service.memory_bytes;
+    const bool serves = isInstalled(it) && service.memory_bytes > 0;
     const auto& process = it.process.optional;
     return {qt(*it.name),
             {{qt(*it.name)},
              {qt(*it.program) + u' ' + qt(*it.version)},
              {qt(*it.licence), {}, qt(*it.licence)},
-             {stateText(it), {}, problem, !problem.isEmpty()},
+             {serves ? ComponentMonitor::tr("Running") : stateText(it), {}, problem, !problem.isEmpty()},
              {format::bytes(*it.installed_bytes), qint64(*it.installed_bytes)},
-             {process ? format::bytes(*process->memory_bytes) : none, qint64(*it.process->memory_bytes)},
+             {memory > 0 ? format::bytes(memory) : QString(format::none), memory},
              countCell(process ? *process->restarts : -1, qt(*it.process->last_error))}};
 }
 
@@ -81,6 +84,7 @@ ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
     column->addWidget(buildUpstreamCard());
     for (QLabel* label : {summary_, problem_, upstream_}) label->setWordWrap(true);
     connect(&monitor_, &ComponentMonitor::updated, this, &ComponentsPage::showList);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ComponentsPage::showList);
     connect(list_, &TableCard::selectionChanged, this, &ComponentsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, install_, &QPushButton::click);
     showList();
@@ -102,7 +106,9 @@ void ComponentsPage::open(const QStringList&) {
 
 void ComponentsPage::showList() {
     std::vector<Line> lines;
-    for (const ComponentStatus& component : monitor_.components()) lines.push_back(componentLine(component));
+    for (const ComponentStatus& component : monitor_.components())
+        lines.push_back(
+            componentLine(component, cluster_.bridge().cluster().features.status(*component.name)));
     list_->set(std::move(lines));
     if (list_->key().isEmpty() && !monitor_.components().empty())
         list_->select(qt(*monitor_.components().front().name));
