@@ -125,8 +125,8 @@ private slots:
         topic.retention_bytes = -1;
         produceAt(1e6);
         QTRY_VERIFY(homeShows(u"full in"_s));
-        produceAt(0);
-        QTRY_VERIFY(!homeShows(u"full in"_s));
+        produceAt(0); // A pause between two batches is not the end of the load.
+        QVERIFY(homeShows(u"full in"_s));
     }
 
     void an_alarm_shows_the_latest_sample_as_its_current_value() {

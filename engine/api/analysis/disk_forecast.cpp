@@ -22,8 +22,8 @@ double retention_check_seconds(const ClusterLayout& layout) {
 }
 
 /// The largest size in bytes that a replica reaches on its broker; infinite if nothing limits it.
-double max_replica_size(const TopicRow& topic, const PartitionRow& partition, double check_seconds) {
-    const double rate = partition.bytes_in_rate;
+double max_replica_size(const TopicRow& topic, const PartitionRow& partition, double rate,
+                        double check_seconds) {
     // Brokers delete whole segments, and only at each retention check.
     const double segment = std::min(static_cast<double>(topic.segment_bytes),
                                     rate * static_cast<double>(topic.segment_ms) / 1000);
@@ -62,17 +62,17 @@ double seconds_to_fill(std::vector<ReplicaGrowth> replicas, double free) {
 
 } // namespace
 
-DiskForecast forecast_disks(const RowStore& rows) {
+DiskForecast forecast_disks(const RowStore& rows, const std::function<double(const PartitionRow&)>& rate_of) {
     using Outcome = DiskForecast::Outcome;
     const double check_seconds = retention_check_seconds(rows.cluster.layout);
     std::map<std::int32_t, std::vector<ReplicaGrowth>> by_broker;
     for (const auto& [key, partition] : rows.partitions) {
-        const double rate = partition.bytes_in_rate;
+        const double rate = rate_of(partition);
         if (rate <= 0) continue;
         const auto topic = rows.topics.find({key.topic});
         if (topic == rows.topics.end()) continue;
-        const double room =
-            max_replica_size(topic->second, partition, check_seconds) - static_cast<double>(partition.size);
+        const double room = max_replica_size(topic->second, partition, rate, check_seconds) -
+                            static_cast<double>(partition.size);
         for (const std::int32_t id : partition.replicas)
             by_broker[id].push_back({std::max(0.0, room) / rate, rate});
     }
@@ -87,6 +87,56 @@ DiskForecast forecast_disks(const RowStore& rows) {
     }
     if (std::isfinite(soonest)) return {Outcome::fills, soonest};
     return {by_broker.empty() ? Outcome::idle : Outcome::limited_by_retention};
+}
+
+void DiskForecaster::Mean::add(double value, double seconds) {
+    const double share = -std::expm1(-seconds / horizon_s);
+    sum += share * (value - sum);
+    weight += share * (1 - weight);
+}
+
+void DiskForecaster::sample(const PartitionRow& row, std::int64_t now_ms) {
+    constexpr std::int64_t max_pause_ms = 60'000;
+    auto found = rates_.find(row.key);
+    if (found == rates_.end() && row.bytes_in_rate <= 0) return;
+    if (found == rates_.end()) found = rates_.emplace(row.key, WriteRate{0, now_ms, now_ms}).first;
+    WriteRate& rate = found->second;
+    // A row is reported only when it changes, so its last rate has held until now.
+    const double seconds = static_cast<double>(std::max<std::int64_t>(0, now_ms - rate.sampled_ms)) / 1000;
+    for (Mean* mean : {&rate.recent, &rate.steady}) mean->add(rate.latest, seconds);
+    if (rate.latest > 0) rate.written_ms = now_ms;
+    if (now_ms - rate.written_ms > max_pause_ms) {
+        if (row.bytes_in_rate <= 0) return void(rates_.erase(found));
+        rate = {.written_ms = now_ms};
+    }
+    rate.latest = row.bytes_in_rate;
+    rate.sampled_ms = now_ms;
+}
+
+void DiskForecaster::sample(const RowStore& rows, const std::vector<PartitionKey>& keys,
+                            std::int64_t now_ms) {
+    for (const PartitionKey& key : keys) {
+        if (const auto row = rows.partitions.find(key); row != rows.partitions.end())
+            sample(row->second, now_ms);
+        else
+            rates_.erase(key);
+    }
+}
+
+DiskForecast DiskForecaster::forecast(const RowStore& rows, std::int64_t now_ms) {
+    std::erase_if(rates_, [&](const auto& entry) { return !rows.partitions.contains(entry.first); });
+    for (const auto& [key, row] : rows.partitions) sample(row, now_ms);
+    const auto forecast_with = [&](Mean WriteRate::* which) {
+        return forecast_disks(rows, [&](const PartitionRow& row) {
+            const auto found = rates_.find(row.key);
+            if (found == rates_.end()) return 0.0;
+            const Mean& mean = found->second.*which;
+            return mean.weight > 0 ? mean.sum / mean.weight : found->second.latest;
+        });
+    };
+    const DiskForecast soon = forecast_with(&WriteRate::recent);
+    const bool is_urgent = soon.outcome == DiskForecast::Outcome::fills && soon.seconds < 3600;
+    return is_urgent ? soon : forecast_with(&WriteRate::steady);
 }
 
 } // namespace api

@@ -1,9 +1,11 @@
 #pragma once
-// Predicts when the first broker's disk becomes full, from the current produce rate of each partition and the
-// retention of its topic. Pure; any thread. Source: Kafka's topic configs retention.ms, retention.bytes,
+// Predicts when the first broker's disk becomes full, from the average produce rate of each partition and the
+// retention of its topic. No I/O; one thread. Source: Kafka's topic configs retention.ms, retention.bytes,
 // segment.bytes and segment.ms.
 
 #include "api/rows/row_store.h"
+
+#include <functional>
 
 namespace api {
 
@@ -21,6 +23,35 @@ struct DiskForecast {
 
 /// Assumes that the rates stay as they are. Compaction of user topics is not predicted, because it depends on
 /// the keys, so the forecast for a compacted topic is the earliest possible time.
-DiskForecast forecast_disks(const RowStore& rows);
+/// `rate_of` returns the bytes per second of a partition. By default that is the rate in its row.
+DiskForecast
+forecast_disks(const RowStore& rows,
+               const std::function<double(const PartitionRow&)>& rate_of = &PartitionRow::bytes_in_rate);
+
+/// Forecasts from averaged rates. A row's rate covers one second, so it swings with every batch, and a
+/// forecast of months would swing by months. Times are milliseconds on one clock.
+class DiskForecaster {
+public:
+    /// Call it with the partitions that have changed, or are gone.
+    void sample(const RowStore& rows, const std::vector<PartitionKey>& keys, std::int64_t now_ms);
+    /// Uses the rates of about five minutes, or of ten seconds if those fill a disk within an hour. A
+    /// partition counts from its first write until it has had none for a minute.
+    DiskForecast forecast(const RowStore& rows, std::int64_t now_ms);
+
+private:
+    /// An exponentially weighted mean over time, without a bias toward zero at its start.
+    struct Mean {
+        double horizon_s = 0, sum = 0, weight = 0;
+        void add(double value, double seconds);
+    };
+    struct WriteRate {
+        double latest = 0;
+        std::int64_t sampled_ms = 0, written_ms = 0;
+        Mean recent{10}, steady{300};
+    };
+    void sample(const PartitionRow& row, std::int64_t now_ms);
+
+    std::map<PartitionKey, WriteRate> rates_;
+};
 
 } // namespace api

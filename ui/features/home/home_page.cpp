@@ -1,6 +1,5 @@
 #include "ui/features/home/home_page.h"
 
-#include "api/analysis/disk_forecast.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
@@ -113,9 +112,10 @@ style::Tone toneOf(api::Verdict verdict) {
     return verdict < api::Verdict::no_controller ? style::Tone::warning : style::Tone::bad;
 }
 
-/// Rounds a forecast to its largest unit, since it is only an estimate.
+/// Rounds a forecast to one or two digits of its largest unit, since it is only an estimate.
 QString roundedDuration(double seconds) {
-    const double unit = seconds >= 86'400 ? 86'400 : seconds >= 3600 ? 3600 : seconds >= 60 ? 60 : 1;
+    double unit = seconds >= 86'400 ? 86'400 : seconds >= 3600 ? 3600 : seconds >= 60 ? 60 : 1;
+    if (seconds >= 25 * unit) unit *= seconds >= 125 * unit ? 50 : 10;
     return format::durationMs(qRound64(seconds / unit) * qRound64(unit) * 1000);
 }
 
@@ -193,7 +193,12 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     };
     connect(&bridge, &SessionBridge::controllersChanged, this, soon);
     connect(&bridge, &SessionBridge::brokersChanged, this, soon);
-    connect(&bridge, &SessionBridge::partitionsChanged, this, soon);
+    connect(&bridge, &SessionBridge::partitionsChanged, this,
+            [this, soon](const auto& changed, const auto& gone) {
+                for (const auto* keys : {&changed, &gone})
+                    forecaster_.sample(cluster_.bridge().rows(), *keys, QDateTime::currentMSecsSinceEpoch());
+                soon();
+            });
     // Heartbeats change the link rates even in an idle cluster, so repaint for those less often.
     auto* later = new QTimer(this);
     later->setSingleShot(true);
@@ -381,16 +386,18 @@ void HomePage::refreshTotals() {
     statStrip_->set(consume, out.number, out.unit);
     showContentTotals(*statStrip_, t);
     const bool running = now == api::ClusterState::running;
-    const api::DiskForecast forecast = running ? api::forecast_disks(bridge.rows()) : api::DiskForecast();
+    const api::DiskForecast forecast =
+        running ? forecaster_.forecast(bridge.rows(), QDateTime::currentMSecsSinceEpoch())
+                : api::DiskForecast();
     if (!cluster_.isExternal()) diskChart_->setNote(running ? forecastText(forecast) : QString());
-    statStrip_->set(
-        storage, t.known ? format::percent(full) : QString(format::none),
-        isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
-        full > 0.95   ? style::Tone::bad
-        : full > 0.85 ? style::Tone::warning
-                      : style::Tone::normal,
-        tr("%1 of %2 used. The forecast uses the current produce rate and each topic's retention.")
-            .arg(format::bytes(t.used), format::bytes(t.size)));
+    statStrip_->set(storage, t.known ? format::percent(full) : QString(format::none),
+                    isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
+                    full > 0.95   ? style::Tone::bad
+                    : full > 0.85 ? style::Tone::warning
+                                  : style::Tone::normal,
+                    tr("%1 of %2 used. The forecast uses the produce rate of the last minutes and each "
+                       "topic's retention.")
+                        .arg(format::bytes(t.used), format::bytes(t.size)));
     if (cluster_.isExternal()) showUnknownTotals(*statStrip_, bridge.cluster(), t);
 }
 

@@ -2,6 +2,7 @@
 // The cluster's home page: totals, the AZ canvas, four charts of the last five minutes, and a suggested next
 // step. UI thread.
 
+#include "api/analysis/disk_forecast.h"
 #include "ui/features/faults/fault_actions.h"
 
 #include <QTimer>
@@ -50,6 +51,7 @@ private:
     EmptyState* noTopicsPlaceholder_ = nullptr;
     TopTopics* topTopics_ = nullptr;
     TimeChart* diskChart_ = nullptr;
+    api::DiskForecaster forecaster_;
     QTimer tickTimer_;
     QTimer refreshTimer_;
 };
