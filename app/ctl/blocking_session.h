@@ -59,7 +59,7 @@ public:
     int execute_with_progress(api::Command command, const std::string& activity, const ProgressText& progress,
                               const std::string& confirmation);
 
-    /// The rows as of the last response. REQUIRES: Rows::with.
+    /// The rows as of the last response. They are empty with Rows::without.
     const api::RowStore& rows() const { return rows_; }
     /// Returns the events that have arrived, or waits for some. Empty if the cluster's process has ended.
     /// REQUIRES: Rows::with.

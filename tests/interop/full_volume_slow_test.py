@@ -53,6 +53,7 @@ class FullVolumeTest(unittest.TestCase):
 
     def assert_recovers(self):
         self.await_full()
+        self.assertNotIn('volume full', self.ctl('topic', 'list'))
         self.assertEqual(self.write('bulk', 1), 1)
 
     def assert_nothing_lost(self):
@@ -71,6 +72,8 @@ class FullVolumeTest(unittest.TestCase):
         self.assert_nothing_lost()
         self.assertIn('The volume of broker 1 is full', self.ctl('status'))
         self.assertIn('writes refused', self.ctl('status').splitlines()[0])
+        self.assertIn('1 refusing writes (volume full)', self.ctl('topic', 'list'))
+        self.assertEqual(json.loads(self.ctl('topic', 'describe', 'bulk', '-o', 'json'))[0]['volume_full'], 1)
         refused = subprocess.run([CTL, 'produce', 'bulk', '-d', self.folder], input='x\n', capture_output=True, text=True, check=False)
         self.assertIn('broker resize', refused.stderr)
 

@@ -57,9 +57,27 @@ bool has_out_of_sync_replicas(const api::PartitionMetadata& partition) {
     return partition.isr.size() < partition.replicas.size();
 }
 
-std::string state_of(const api::TopicMetadata& topic) {
+/// Kafka's metadata does not tell that a volume is full, so a local cluster's rows are needed.
+BlockingSession::Rows rows_if_local(const Invocation& call) {
+    const auto selection = select_cluster(call);
+    return selection && !selection->context ? BlockingSession::Rows::with : BlockingSession::Rows::without;
+}
+
+/// These partitions refuse writes, because an in-sync replica is on a full volume.
+std::int64_t count_on_full_volumes(const api::TopicMetadata& topic, const api::RowStore& rows) {
+    return std::ranges::count_if(topic.partitions, [&](const api::PartitionMetadata& partition) {
+        return std::ranges::any_of(partition.isr, [&](std::int32_t id) {
+            const auto broker = rows.brokers.find({id});
+            return broker != rows.brokers.end() && broker->second.volume_full;
+        });
+    });
+}
+
+std::string state_of(const api::TopicMetadata& topic, const api::RowStore& rows) {
     if (const auto offline = count_partitions(topic, has_no_leader))
         return fmt::format("{} offline", offline);
+    if (const auto full = count_on_full_volumes(topic, rows))
+        return fmt::format("{} refusing writes (volume full)", full);
     if (const auto behind = count_partitions(topic, has_out_of_sync_replicas))
         return fmt::format("{} under-replicated", behind);
     return "healthy";
@@ -105,14 +123,15 @@ std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const 
     return extents;
 }
 
-json::object json_of(const api::TopicMetadata& topic) {
+json::object json_of(const api::TopicMetadata& topic, const api::RowStore& rows) {
     return {{"name", topic.name},
             {"id", topic.id.text()},
             {"internal", topic.internal},
             {"partitions", topic.partitions.size()},
             {"replicas", replicas_of(topic)},
             {"offline", count_partitions(topic, has_no_leader)},
-            {"under_replicated", count_partitions(topic, has_out_of_sync_replicas)}};
+            {"under_replicated", count_partitions(topic, has_out_of_sync_replicas)},
+            {"volume_full", count_on_full_volumes(topic, rows)}};
 }
 
 struct TopicDescription {
@@ -122,7 +141,7 @@ struct TopicDescription {
     bool tiered = false;
 };
 
-std::string text_of(const TopicDescription& description) {
+std::string text_of(const TopicDescription& description, const api::RowStore& rows) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : description.extents) records += extent.end - extent.first;
     std::string out = fmt::format(
@@ -131,7 +150,7 @@ std::string text_of(const TopicDescription& description) {
         pluralize(replicas_of(description.topic), "replica"),
         pluralize(records, "record") +
             (count_partitions(description.topic, has_no_leader) > 0 ? " in online partitions" : ""),
-        state_of(description.topic));
+        state_of(description.topic, rows));
     for (const api::ConfigEntry& setting : description.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
     Table table{"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "END"};
@@ -153,8 +172,8 @@ std::string text_of(const TopicDescription& description) {
     return out + table.text();
 }
 
-json::object json_of(const TopicDescription& description) {
-    json::object out = json_of(description.topic);
+json::object json_of(const TopicDescription& description, const api::RowStore& rows) {
+    json::object out = json_of(description.topic, rows);
     json::object& settings = out["config"].emplace_object();
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
@@ -174,7 +193,7 @@ json::object json_of(const TopicDescription& description) {
 }
 
 int topic_list(const Invocation& call) {
-    BlockingSession cluster(call);
+    BlockingSession cluster(call, call.has("--names") ? BlockingSession::Rows::without : rows_if_local(call));
     auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
     if (!response) return cluster.exit_code();
     auto& topics = response->topics;
@@ -185,7 +204,7 @@ int topic_list(const Invocation& call) {
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {
         json::array all;
-        for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic));
+        for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic, cluster.rows()));
         return print_json(all);
     }
     if (call.has("--names")) {
@@ -198,7 +217,7 @@ int topic_list(const Invocation& call) {
     Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE"};
     for (const api::TopicMetadata& topic : topics)
         table.row({topic.name, std::to_string(topic.partitions.size()), std::to_string(replicas_of(topic)),
-                   state_of(topic)});
+                   state_of(topic, cluster.rows())});
     return print(table.text());
 }
 
@@ -230,7 +249,7 @@ int topic_create(const Invocation& call) {
 }
 
 int topic_describe(const Invocation& call) {
-    BlockingSession cluster(call);
+    BlockingSession cluster(call, rows_if_local(call));
     const auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{call.arguments});
     if (!response) return cluster.exit_code();
     std::string text;
@@ -247,8 +266,8 @@ int topic_describe(const Invocation& call) {
         std::erase_if(configs->entries,
                       [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
         const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered};
-        text += (text.empty() ? "" : "\n") + text_of(description);
-        all.push_back(json_of(description));
+        text += (text.empty() ? "" : "\n") + text_of(description, cluster.rows());
+        all.push_back(json_of(description, cluster.rows()));
     }
     return call.wants_json() ? print_json(all) : print(text);
 }

@@ -188,6 +188,19 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(f.session().watched, readsSelectedPartition), 30'000);
     }
 
+    void a_full_volume_shows_on_the_storage_page() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = support::showTieredCluster(f, u"storage"_s);
+        api::BrokerRow broker = cluster.bridge().brokers().at({2});
+        broker.disk_used = broker.disk_size;
+        broker.volume_full = true;
+        f.session().feed().put(broker);
+        support::settle(f);
+        const ui::DataTable& table = *rig::tableNamed(f.window(), u"Volumes"_s);
+        QTRY_COMPARE(rig::columnText(table, 1), u"Has space|Full: writes are refused|Has space"_s);
+        QVERIFY(rig::columnText(table, 4).section(u'|', 1, 1).startsWith(u"100"_s));
+    }
+
     void the_volume_switch_follows_the_cluster_and_a_full_volume_offers_to_grow() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"storage"_s);

@@ -1,7 +1,9 @@
 #include "ui/features/storage/storage_page.h"
 
 #include "api/commands/storage_commands.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_actions.h"
@@ -24,6 +26,34 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The state is the volume's entry in the list of problems.
+Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
+    using enum api::ProblemKind;
+    LineCell state{StoragePage::tr("Has space")};
+    for (const api::Problem& it : Health::of(bridge).problems()) {
+        if (it.kind != volume_full && it.kind != disk_full && it.kind != disk_nearly_full) continue;
+        if (it.node != api::NodeRef{api::NodeKind::broker, broker.id}) continue;
+        const ProblemText text = textOf(it, bridge.rows(), QDateTime::currentMSecsSinceEpoch());
+        state = {it.kind == disk_nearly_full ? StoragePage::tr("Nearly full")
+                                             : StoragePage::tr("Full: writes are refused"),
+                 {},
+                 text.title + u": "_s + text.detail,
+                 true};
+    }
+    const double share =
+        static_cast<double>(broker.disk_used) / static_cast<double>(std::max<qint64>(1, broker.disk_size));
+    return {format::id(broker.id),
+            {idCell(broker.id),
+             state,
+             {format::bytes(broker.disk_used), qint64{broker.disk_used}},
+             {format::bytes(broker.disk_size), qint64{broker.disk_size}},
+             {format::percent(share), share}}};
+}
+
+} // namespace
+
 StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     dashboardButton_ = makeButton(tr("Metrics"), "tieredDashboard", this,
                                   [this] { cluster_.go(u"dashboards"_s, {u"tiered"_s}); });
@@ -40,10 +70,15 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
     volumeLimit_ = makeVolumeLimitCheckBox(this);
     column->addLayout(lineOf({storeLabel_}, {volumeLimit_}));
     column->addWidget(banner_ = new Banner(this));
+    volumes_ = new TableCard(
+        u"storage-volumes"_s, tr("Volumes"),
+        {{tr("Broker"), true}, {tr("Volume")}, {tr("Used"), true}, {tr("Size"), true}, {tr("Usage"), true}},
+        {70, -200, 100, 100, 100}, this);
+    column->addWidget(volumes_, 1);
     list_ = new TableCard(u"storage-topics"_s, tr("Tiers by topic"),
                           withTierColumns({{tr("Topic")}, {tr("Local retention")}}),
                           {-160, 130, 85, 85, 85, 100, 120}, this);
-    column->addWidget(list_, 1);
+    column->addWidget(list_, 2);
     connectSignals();
     showSettings();
 }
@@ -64,6 +99,8 @@ void StoragePage::connectSignals() {
     };
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &StoragePage::showSettings);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, refreshSoon);
+    connect(&Health::of(cluster_.bridge()), &Health::changed, this, refreshSoon);
+    connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, refreshSoon);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, refreshSoon);
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, refreshSoon);
 }
@@ -74,6 +111,11 @@ void StoragePage::showEvent(QShowEvent* event) {
 }
 
 void StoragePage::refresh() {
+    std::vector<Line> volumes;
+    for (const auto& [key, broker] : cluster_.bridge().brokers())
+        volumes.push_back(volumeLine(broker, cluster_.bridge()));
+    volumes_->set(std::move(volumes));
+    volumes_->setVisible(cluster_.isRunning());
     list_->set(cluster_.isRunning() ? topicTierLines(cluster_.bridge().rows()) : std::vector<Line>());
     const QString reason = topicAdminDisabledReason(cluster_);
     list_->empty().set(

@@ -1,6 +1,6 @@
 #pragma once
-// The Storage page of a local cluster: its remote store, the tiers of each topic, and whether full volumes
-// refuse writes. UI thread.
+// The Storage page of a local cluster: its volumes, its remote store, the tiers of each topic, and whether
+// full volumes refuse writes. UI thread.
 
 #include "ui/core/panes/pane_registry.h"
 
@@ -40,7 +40,7 @@ private:
     QPushButton *dashboardButton_, *faultsButton_, *storeButton_;
     QCheckBox* volumeLimit_;
     Banner* banner_;
-    TableCard* list_;
+    TableCard *volumes_, *list_;
     QPointer<QDialog> storeDialog_;
     std::optional<api::RemoteStoreConfig> pendingStore_; ///< Set until EnableTieredStorage responds.
     QTimer refreshTimer_;                                ///< Limits how often the table is rebuilt.
