@@ -205,6 +205,29 @@ private slots:
         QVERIFY(svg.readElementText(QXmlStreamReader::IncludeChildElements).contains(u"\"];}<a>&"_s));
         QVERIFY(!svg.hasError());
     }
+    void every_label_of_a_fan_out_or_fan_in_is_beside_its_own_line_and_covers_nothing() {
+        for (const int count : {2, 3, 4, 12, 40}) {
+            auto inputs = flowInputs({flowRead("reader-0", "out")});
+            for (int i = 0; i < count; ++i) {
+                inputs.traffic->push_back(flowWrite("writer-" + std::to_string(i), "in"));
+                inputs.traffic->push_back(flowRead("reader-" + std::to_string(i), "in"));
+            }
+            const ui::FlowLayout layout = ui::layOutFlow(ui::buildFlowGraph(inputs));
+            for (const auto& [key, route] : layout.edges) {
+                QVERIFY(!route.label.isNull() && layout.bounds.contains(route.label));
+                for (const auto& [id, box] : layout.nodes) QVERIFY(!box.intersects(route.label));
+                for (const auto& [otherKey, other] : layout.edges) {
+                    const QPainterPath line =
+                        QPainterPathStroker(QPen(Qt::black, 4)).createStroke(other.path());
+                    if (otherKey == key)
+                        QVERIFY(line.intersects(route.label.adjusted(0, 0, 0, 6)));
+                    else
+                        QVERIFY2(!other.label.intersects(route.label) && !line.intersects(route.label),
+                                 qPrintable(key.first + u'>' + key.second));
+                }
+            }
+        }
+    }
     void a_missing_failing_or_hanging_graphviz_gives_columns_and_a_notice() {
         const QTemporaryDir dir;
         QFile hanging(dir.filePath(u"dot"_s));

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QSizeF flow_node_size(168, 68), flow_label_size(52, 15);
-constexpr qreal flow_column_gap = 62, flow_row_gap = 18, points_per_inch = 72;
+constexpr qreal flow_column_gap = 92, flow_row_gap = 18, points_per_inch = 72;
 
 /// A connected part of the graph. Each is laid out alone, so that a change does not reshape the others.
 struct FlowComponent {
@@ -110,35 +110,59 @@ void placeInColumns(FlowComponent& part) {
     }
 }
 
-/// Draws a plain curve between adjacent columns, where no node is in the way, and for edges without a route.
+/// Gives each edge a level part of its own for its label: before its target, which has room for three, or
+/// else after its source. Only routes that pass other columns keep the shape that Graphviz gave them.
 void completeRoutes(FlowComponent& part) {
+    constexpr qreal lane_height = 24;
     FlowLayout& layout = part.layout;
     for (const auto& [id, box] : layout.nodes) layout.bounds |= box;
-    for (const FlowEdgeKey& key : part.edges) {
-        const QRectF from = layout.nodes[key.first], to = layout.nodes[key.second];
-        const QPointF start(from.right(), from.center().y()), end(to.left(), to.center().y()),
-            bend(flow_column_gap * 0.6, 0);
-        QPolygonF& points = layout.edges[key].points;
-        if (points.isEmpty() || (end.x() > start.x() && end.x() < start.x() + 2 * flow_column_gap))
-            points = QPolygonF({start, start + bend, end - bend, end});
-        layout.bounds |= points.boundingRect();
+    std::map<QString, std::multimap<qreal, QString>> sourcesByTarget; // From top to bottom.
+    for (const auto& [from, to] : part.edges) sourcesByTarget[to].emplace(layout.nodes[from].top(), from);
+    for (const auto& [target, sources] : sourcesByTarget) {
+        const bool hasLanes = sources.size() <= 3;
+        qreal lane = -0.5 * static_cast<qreal>(sources.size() + 1);
+        for (const auto& [top, source] : sources) {
+            const QRectF from = layout.nodes[source], to = layout.nodes[target];
+            const QPointF start(from.right(), from.center().y()), run(flow_label_size.width() + 4, 0),
+                end(to.left(), to.center().y() + (hasLanes ? ++lane * lane_height : 0)), bend(28, 0);
+            QPolygonF& points = layout.edges[{source, target}].points;
+            if (!points.isEmpty() && (end.x() <= start.x() || end.x() >= start.x() + 2 * flow_column_gap))
+                points.last().ry() = points[points.size() - 2].ry() = end.y();
+            else if (hasLanes)
+                points = {start, start + bend, end - run - bend, end - run, end - run, end, end};
+            else
+                points = {start, start, start + run, start + run, start + run + bend, end - bend, end};
+            layout.bounds |= points.boundingRect();
+        }
     }
 }
 
-/// Puts each label at the middle of a segment where it covers no node and no other label.
+/// Puts each label where it covers no node, no other label, and as few other edges as possible.
 void placeLabels(FlowComponent& part) {
     std::vector<QRectF> taken;
     for (const auto& [id, box] : part.layout.nodes) taken.push_back(box);
-    for (auto& [key, route] : part.layout.edges)
-        for (qsizetype i = route.points.size() - 4; i >= 0 && route.label.isNull(); i -= 3) {
-            const QPolygonF& p = route.points;
-            const bool isLevel = std::abs(p[i].y() - p[i + 3].y()) < flow_label_size.height();
+    std::vector<QPainterPath> lines;
+    for (const auto& [key, route] : part.layout.edges) // It returns on itself, so that it encloses no area.
+        lines.emplace_back(route.path()).connectPath(route.path().toReversed());
+    for (auto own = lines.begin(); auto& [key, route] : part.layout.edges) {
+        const QPointF aside(flow_label_size.width() / 2 + 2, 0), above(0, -13);
+        QPolygonF centers{route.points.last() - aside + above, route.points.first() + aside + above};
+        if (route.points[1] == route.points[0]) centers.swapItemsAt(0, 1);
+        for (const qreal share : {0.25, 0.15, 0.35, 0.1, 0.4}) centers << own->pointAtPercent(share);
+        std::ptrdiff_t fewest = std::ssize(lines);
+        for (qsizetype i = 0; i < centers.size() && fewest > 0; ++i) {
             QRectF label({}, flow_label_size);
-            label.moveCenter((p[i] + 3 * p[i + 1] + 3 * p[i + 2] + p[i + 3]) / 8 -
-                             QPointF(0, isLevel ? 12 : 0));
-            if (std::ranges::none_of(taken, [&](const QRectF& box) { return box.intersects(label); }))
-                taken.push_back(route.label = label);
+            label.moveCenter(centers[i]);
+            if (std::ranges::any_of(taken, [&](const QRectF& box) { return box.intersects(label); }))
+                continue;
+            const auto covered = std::ranges::count_if(
+                lines, [&](const auto& it) { return &it != &*own && it.intersects(label); });
+            if (covered < fewest) std::tie(fewest, route.label) = std::pair(covered, label);
         }
+        taken.push_back(route.label);
+        part.layout.bounds |= route.label;
+        ++own;
+    }
 }
 
 /// Returns the highest free corner for a box, and reserves its space. `skyline` has the first free y from
@@ -186,6 +210,13 @@ FlowLayout packComponents(const std::vector<FlowComponent>& components) {
 }
 
 } // namespace
+
+QPainterPath FlowLayout::Route::path() const {
+    QPainterPath path(points.first());
+    for (qsizetype i = 1; i + 2 < points.size(); i += 3)
+        path.cubicTo(points[i], points[i + 1], points[i + 2]);
+    return path;
+}
 
 bool FlowLayout::matches(const FlowGraph& graph) const {
     const auto sameKey = [](const auto& a, const auto& b) { return a.first == b.first; };

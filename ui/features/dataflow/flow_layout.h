@@ -4,8 +4,7 @@
 
 #include "ui/features/dataflow/flow_graph.h"
 
-#include <QPolygonF>
-#include <QRectF>
+#include <QPainterPath>
 #include <chrono>
 #include <stop_token>
 
@@ -15,6 +14,7 @@ struct FlowLayout {
     struct Route {
         QPolygonF points; ///< The start, then three points for each cubic Bézier segment.
         QRectF label;     ///< Null if there is no free space for a label.
+        QPainterPath path() const;
     };
     std::map<QString, QRectF> nodes;
     std::map<FlowEdgeKey, Route> edges;

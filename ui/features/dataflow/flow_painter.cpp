@@ -6,7 +6,6 @@
 #include <QBuffer>
 #include <QPaintEngine>
 #include <QPainter>
-#include <QPainterPath>
 #include <QSvgGenerator>
 #include <QTextLayout>
 #include <algorithm>
@@ -35,18 +34,16 @@ public:
     FlowPainter(QPainter& painter, FlowTextCache& texts, qreal zoom)
         : painter_(painter), texts_(texts), zoom_(zoom) {}
 
-    void drawEdge(const FlowEdge& edge, const QPolygonF& points, bool selected) {
-        QPainterPath path(points.first());
-        for (qsizetype i = 1; i + 2 < points.size(); i += 3)
-            path.cubicTo(points[i], points[i + 1], points[i + 2]);
+    void drawEdge(const FlowEdge& edge, const FlowLayout::Route& route, bool selected) {
         const QColor color = healthColor(edge.health, selected ? colors_.accent : colors_.textFaint);
         const qreal width = std::min(4.0, 1 + 0.7 * std::log10(1 + edge.recordsRate.value_or(0)));
         // A hairline is many times faster to draw, which matters when hundreds are visible.
         const bool hairline = zoom_ < min_detail_zoom && !selected;
-        painter_.strokePath(path, QPen(color, hairline ? 0 : width,
-                                       edge.health == FlowHealth::failed ? Qt::DashLine : Qt::SolidLine,
-                                       Qt::FlatCap));
-        const QPointF tip = points.last() + QPointF(2, 0);
+        painter_.strokePath(route.path(),
+                            QPen(color, hairline ? 0 : width,
+                                 edge.health == FlowHealth::failed ? Qt::DashLine : Qt::SolidLine,
+                                 Qt::FlatCap));
+        const QPointF tip = route.points.last() + QPointF(2, 0);
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(color);
         painter_.drawPolygon(QPolygonF({tip, tip + QPointF(-10, -5), tip + QPointF(-10, 5)}));
@@ -166,7 +163,7 @@ void paintFlow(QPainter& painter, FlowTextCache& texts, const FlowGraph& graph, 
         for (const auto& [key, route] : layout.edges)
             if (highlighted == (key.first == selected || key.second == selected) &&
                 isVisible(route.points.boundingRect()))
-                flow.drawEdge(graph.edges.at(key), route.points, highlighted);
+                flow.drawEdge(graph.edges.at(key), route, highlighted);
     for (const auto& [key, route] : layout.edges)
         if (!route.label.isNull() && isVisible(route.label)) flow.drawLabel(graph.edges.at(key), route.label);
     for (const auto& [id, box] : layout.nodes)
