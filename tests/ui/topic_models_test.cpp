@@ -66,7 +66,8 @@ private slots:
         filter.setText(QStringLiteral("US ord"));
         QCOMPARE(filter.rowCount(), 1);
         filter.setText({});
-        filter.setShowInternal(true);
+        ui::InternalItems::instance().setShown(true);
+        const auto hide = qScopeGuard([] { ui::InternalItems::instance().setShown(false); });
         QCOMPARE(filter.rowCount(), 3);
     }
     void a_moving_high_watermark_touches_one_partition_row() {
@@ -144,3 +145,4 @@ private slots:
 
 RIPARIUM_TEST(TopicModelsTest)
 #include "topic_models_test.moc"
+#include "ui/core/bridge/internal_items.h"

@@ -2,6 +2,7 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/history.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
@@ -120,6 +121,7 @@ void BottomPanel::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         SessionBridge& bridge = cluster_->bridge();
         connect(&bridge, &SessionBridge::clusterChanged, this, &BottomPanel::refreshTabs);
+        connect(&bridge, &SessionBridge::clusterChanged, this, &BottomPanel::refreshLatestEvent);
         connect(&Health::of(bridge), &Health::changed, this, &BottomPanel::refreshTabs);
         connect(&History::of(bridge), &History::appended, this, &BottomPanel::refreshLatestEvent);
     }
@@ -239,10 +241,12 @@ void BottomPanel::refreshTabs() {
 }
 
 void BottomPanel::refreshLatestEvent() {
-    if (!cluster_ || History::of(cluster_->bridge()).events().empty()) return latestEventLabel_->setText({});
-    const api::Event& event = History::of(cluster_->bridge()).events().back();
-    latestEventLabel_->setText(QDateTime::fromMSecsSinceEpoch(event.time_ms).toString(u"HH:mm:ss  "_s) +
-                               eventMessage(event));
+    if (!cluster_) return latestEventLabel_->clear();
+    const auto& events = History::of(cluster_->bridge()).events();
+    const auto event = std::find_if_not(events.rbegin(), events.rend(), isEventHidden);
+    if (event == events.rend()) return latestEventLabel_->clear();
+    latestEventLabel_->setText(QDateTime::fromMSecsSinceEpoch(event->time_ms).toString(u"HH:mm:ss  "_s) +
+                               eventMessage(*event));
 }
 
 void BottomPanel::save() const {

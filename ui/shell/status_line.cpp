@@ -1,6 +1,7 @@
 #include "ui/shell/status_line.h"
 
 #include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
@@ -10,6 +11,7 @@
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/faults/problems_dock.h"
 
+#include <QCheckBox>
 #include <QDateTime>
 #include <QFile>
 #include <QLabel>
@@ -77,6 +79,17 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     summary_->setFont(style::font(style::Text::caption));
     clock_->setFont(style::font(style::Text::caption));
     bar.addWidget(summary_, 1);
+    auto* internal = new QCheckBox(tr("Show internal"), &bar);
+    internal->setObjectName(u"showInternal"_s);
+    internal->setFont(style::font(style::Text::caption));
+    internal->setToolTip(tr("Also list the topics, groups and clients in which Kafka, Connect, SQL and the "
+                            "other services keep their own state. Their problems are always shown."));
+    InternalItems& items = InternalItems::instance();
+    internal->setChecked(items.areShown());
+    connect(internal, &QCheckBox::toggled, &items, &InternalItems::setShown);
+    connect(&items, &InternalItems::changed, internal,
+            [internal, &items] { internal->setChecked(items.areShown()); });
+    bar.addPermanentWidget(internal);
     bar.addPermanentWidget(clock_);
     bar.setSizeGripEnabled(false);
     timer_.setInterval(1000);

@@ -1,5 +1,6 @@
 #include "ui/shell/window_actions.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/state_labels.h"
@@ -296,6 +297,16 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
     });
     add(u"panel.toggle"_s, WindowActions::tr("Toggle the bottom panel"), u"Ctrl+J"_s,
         [&window] { window.panel().toggle(); });
+    InternalItems& internal = InternalItems::instance();
+    registry.add(
+        ActionInfo{.id = u"internal.show"_s,
+                   .title = WindowActions::tr("Show internal topics, groups and clients"),
+                   .menu = u"view"_s,
+                   .group = 1,
+                   .shortcut = QKeySequence(u"Ctrl+Shift+H"_s),
+                   .run = [&](ClusterContext*, QWidget*) { internal.setShown(!internal.areShown()); },
+                   .keywords = u"hidden, system, __consumer_offsets"_s,
+                   .isChecked = [&](const ClusterContext&) { return internal.areShown(); }});
 }
 
 /// Creates one of several exclusive options, shown in Preferences and in the command palette.

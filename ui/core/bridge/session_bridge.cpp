@@ -1,6 +1,7 @@
 #include "ui/core/bridge/session_bridge.h"
 
 #include "api/commands/record_commands.h"
+#include "ui/core/bridge/internal_items.h"
 
 #include <chrono>
 #include <utility>
@@ -58,6 +59,13 @@ api::GroupKey groupKey(const api::GroupRow& row) {
 
 SessionBridge::SessionBridge(std::unique_ptr<api::Session> session, QObject* parent)
     : QObject(parent), session_(std::move(session)) {
+    connect(&InternalItems::instance(), &InternalItems::changed, this, [this] {
+        emit clusterChanged();
+        emit brokersChanged();
+        emit topicsChanged({}, {});
+        emit partitionsChanged({}, {});
+        emit groupsChanged();
+    });
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &SessionBridge::drainNow);
     // This callback runs on engine threads and only posts an event to the UI thread.

@@ -1,6 +1,7 @@
 #include "ui/core/models/event_text.h"
 
 #include "api/analysis/ineffective_configs.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/models/partition_text.h"
@@ -74,22 +75,23 @@ struct EventFormatter {
     }
     QString operator()(const api::TopicCreated& event) const {
         return EventText::tr("Topic %1 was created with %2 and replication factor %3")
-            .arg(qt(event.topic), partitionCountText(event.partitions))
+            .arg(readableName(event.topic), partitionCountText(event.partitions))
             .arg(event.replication_factor);
     }
     QString operator()(const api::TopicDeleted& event) const {
-        return EventText::tr("Topic %1 was deleted").arg(qt(event.topic));
+        return EventText::tr("Topic %1 was deleted").arg(readableName(event.topic));
     }
     QString operator()(const api::PartitionsAdded& event) const {
         return EventText::tr("Topic %1 now has %2")
-            .arg(qt(event.topic), partitionCountText(event.partitions));
+            .arg(readableName(event.topic), partitionCountText(event.partitions));
     }
     QString operator()(const api::TopicConfigChanged& event) const {
         if (!event.value)
-            return EventText::tr("Topic %1: %2 was reset to its default").arg(qt(event.topic), qt(event.key));
-        return withNoEffectNote(
-            EventText::tr("Topic %1: %2 is now %3").arg(qt(event.topic), qt(event.key), qt(*event.value)),
-            event.key);
+            return EventText::tr("Topic %1: %2 was reset to its default")
+                .arg(readableName(event.topic), qt(event.key));
+        return withNoEffectNote(EventText::tr("Topic %1: %2 is now %3")
+                                    .arg(readableName(event.topic), qt(event.key), qt(*event.value)),
+                                event.key);
     }
     QString operator()(const api::LogDirFailed& event) const {
         return EventText::tr("Node %1 cannot use its log directory %2: %3")
@@ -226,7 +228,7 @@ struct EventFormatter {
 private:
     template <class PartitionEvent>
     static QString partitionName(const PartitionEvent& event) {
-        return QStringLiteral("%1-%2").arg(qt(event.topic)).arg(event.partition);
+        return ui::partitionName({event.topic, event.partition});
     }
 };
 

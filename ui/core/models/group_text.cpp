@@ -1,5 +1,6 @@
 #include "ui/core/models/group_text.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -116,7 +117,7 @@ QString rebalanceReason(const api::GroupRebalanced& event) {
 }
 
 QString rebalanceMessage(const api::GroupRebalanced& event) {
-    const QString group = qt(event.group);
+    const QString group = readableName(event.group);
     const QString reason = rebalanceReason(event);
     QString message;
     if (event.assignor.empty())
@@ -133,7 +134,7 @@ QString rebalanceMessage(const api::GroupRebalanced& event) {
 QString coordinatorChangeMessage(const api::GroupCoordinatorLoaded& event) {
     return GroupText::tr("Broker %1 is now the coordinator of group %2")
         .arg(event.coordinator)
-        .arg(qt(event.group));
+        .arg(readableName(event.group));
 }
 
 QString outcomeText(const api::GroupOutcome& outcome) {

@@ -3,7 +3,9 @@
 #include "base/enum_names.h"
 #include "kafka/wire/api_table.h"
 #include "metrics/broker_dimension.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/partition_text.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -56,10 +58,10 @@ QString metricText(const std::string& metric, double value) {
 QString seriesName(const api::Series& series) {
     QStringList parts;
     if (const auto id = metrics::broker_id_of(series.broker)) parts << nodeName({api::NodeKind::broker, *id});
-    if (!series.group.empty()) parts << qt(series.group).simplified();
+    if (!series.group.empty()) parts << readableName(series.group).simplified();
     if (!series.topic.empty())
-        parts << qt(series.partition < 0 ? series.topic
-                                         : series.topic + '-' + std::to_string(series.partition));
+        parts << (series.partition < 0 ? readableName(series.topic)
+                                       : partitionName({series.topic, series.partition}));
     return parts.join(u" · "_s);
 }
 

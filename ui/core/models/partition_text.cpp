@@ -1,5 +1,6 @@
 #include "ui/core/models/partition_text.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -80,7 +81,7 @@ std::optional<PartitionState> partitionStateOf(const QString& key) {
 }
 
 QString partitionName(const api::PartitionKey& key) {
-    return u"%1-%2"_s.arg(QString::fromStdString(key.topic)).arg(key.partition);
+    return readableName(key.topic) + u'-' + QString::number(key.partition);
 }
 
 QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, const api::Reach& reach) {

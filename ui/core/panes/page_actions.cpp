@@ -1,5 +1,6 @@
 #include "ui/core/panes/page_actions.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 
@@ -28,7 +29,8 @@ QString resourcePageId(ResourceType subject) {
 QStringList resourceNamesOfType(const ClusterContext& cluster, ResourceType subject) {
     QStringList names;
     if (subject == ResourceType::group) {
-        for (const auto& [key, row] : cluster.bridge().groups()) names << QString::fromStdString(key.id);
+        for (const auto& [key, row] : cluster.bridge().groups())
+            if (!isGroupHidden(key.id)) names << QString::fromStdString(key.id);
         return names;
     }
     for (const auto& [key, row] : cluster.bridge().topics())

@@ -1,5 +1,6 @@
 #include "ui/core/panes/page_parts.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 
@@ -109,13 +110,15 @@ Choice::Items topicItems(const SessionBridge& bridge, const QString& all) {
     Choice::Items items = firstItem(all, QString());
     for (const bool internal : {false, true})
         for (const auto& [key, row] : bridge.topics())
-            if (row.internal == internal) items.emplaceBack(qt(key.name), qt(key.name));
+            if (row.internal == internal && !isTopicHidden(key.name))
+                items.emplaceBack(readableName(key.name), qt(key.name));
     return items;
 }
 
 Choice::Items groupItems(const SessionBridge& bridge, const QString& all) {
     Choice::Items items = firstItem(all, QString());
-    for (const auto& [key, row] : bridge.groups()) items.emplaceBack(qt(key.id), qt(key.id));
+    for (const auto& [key, row] : bridge.groups())
+        if (!isGroupHidden(key.id)) items.emplaceBack(readableName(key.id), qt(key.id));
     return items;
 }
 

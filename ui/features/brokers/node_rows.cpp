@@ -1,5 +1,6 @@
 #include "ui/features/brokers/node_rows.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
@@ -86,7 +87,7 @@ std::vector<LinesModel::Column> nodeColumns() {
 
 std::vector<Line> nodeLines(const api::RowStore& rows) {
     std::vector<Line> lines;
-    for (const auto& [key, broker] : rows.brokers) lines.push_back(brokerLine(rows, broker));
+    for (const auto& [key, broker] : shownBrokers(rows)) lines.push_back(brokerLine(rows, broker));
     const std::size_t columns = nodeColumns().size();
     for (const auto& [key, controller] : rows.controllers) {
         if (rows.brokers.contains({key.id})) continue; // A node with both roles has one line.

@@ -1,5 +1,6 @@
 #include "ui/features/canvas/az_canvas.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
@@ -189,7 +190,7 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
         column(name)->setTitle(QString::fromStdString(name), QString::fromStdString(az.subnet));
     updateCutOffLabels(rows, nowMs);
     std::map<std::string, int> brokersInAz;
-    for (const auto& [key, row] : rows.brokers) {
+    for (const auto& [key, row] : shownBrokers(rows)) {
         BrokerCard*& card = brokers_[key.id];
         if (!card) {
             card = new BrokerCard(this);
@@ -258,6 +259,7 @@ void AzCanvas::setReplicas(const api::RowStore& rows) {
     const api::Reach reach(rows);
     std::map<std::int32_t, BrokerReplicas> all;
     for (const auto& [key, row] : rows.partitions) {
+        if (isTopicHidden(key.topic)) continue;
         for (const std::int32_t id : row.replicas) {
             const Kind kind = api::replica_state(row, id, reach);
             BrokerReplicas& on = all[id];

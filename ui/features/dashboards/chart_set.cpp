@@ -4,6 +4,7 @@
 #include "metrics/broker_dimension.h"
 #include "metrics/external_metrics.h"
 #include "ui/core/bridge/history.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/style/format.h"
@@ -126,17 +127,20 @@ void ChartSet::poll() {
             continue;
         }
         ++pendingResponses_;
-        cluster_.bridge().submit(
-            api::ReadSeries{chart.what, range_.until, range_.span, step, chart.statistic}, this,
-            [this, step, round = pollSequence_, to = widget,
-             what = chart.what](const api::ResponseBody& response) {
-                if (round != pollSequence_) return;
-                if (--pendingResponses_ == 0 && range_.until == 0 && !pollTimer_.isActive())
-                    pollTimer_.start(step >= 30 ? 10s : pollInterval_);
-                pendingUpdates_.emplace_back(to, contentOf(what, response));
-                if (to->content().timeseries.empty()) showNext(); // Fill a new chart immediately.
-                nextUpdateTimer_.start(0ms);
-            });
+        cluster_.bridge().submit(api::ReadSeries{chart.what, range_.until, range_.span, step, chart.statistic,
+                                                 !InternalItems::instance().areShown()},
+                                 this,
+                                 [this, step, round = pollSequence_, to = widget,
+                                  what = chart.what](const api::ResponseBody& response) {
+                                     if (round != pollSequence_) return;
+                                     if (--pendingResponses_ == 0 && range_.until == 0 &&
+                                         !pollTimer_.isActive())
+                                         pollTimer_.start(step >= 30 ? 10s : pollInterval_);
+                                     pendingUpdates_.emplace_back(to, contentOf(what, response));
+                                     if (to->content().timeseries.empty())
+                                         showNext(); // Fill a new chart immediately.
+                                     nextUpdateTimer_.start(0ms);
+                                 });
     }
 }
 
@@ -209,7 +213,7 @@ void ChartSet::collectEventMarkers() {
     for (nextEventNumber_ = std::max(nextEventNumber_, history.firstNumber());
          nextEventNumber_ - history.firstNumber() < history.events().size(); ++nextEventNumber_) {
         const api::Event& event = history.events()[nextEventNumber_ - history.firstNumber()];
-        if (std::holds_alternative<api::AccessRefused>(event.body)) continue;
+        if (std::holds_alternative<api::AccessRefused>(event.body) || isEventHidden(event)) continue;
         auto& [second, place] = last[event.body.index()];
         if (std::exchange(second, event.time_ms / 1000) == event.time_ms / 1000 && place < marks_.size()) {
             ++marks_[place].first.more;

@@ -1,6 +1,7 @@
 #include "ui/features/dataflow/flow_builder.h"
 
 #include "base/topics/service_topics.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 
 #include <QHash>
@@ -85,7 +86,7 @@ private:
     }
 
     void addTopic(const api::TopicRow& topic) {
-        if (topic.internal || topic.name.starts_with("__") || base::is_service_topic(topic.name)) return;
+        if (isTopicHidden(topic.name)) return;
         const auto schema = inputs_.schemas.find(topic.name + "-value");
         QString fact = topic.cleanup_policy.starts_with("compact") ? u"compact"_s : QString();
         // Without producers in the graph, only the topic can show the incoming rate.
@@ -93,7 +94,7 @@ private:
         addNode({.id = topicNodeId(qt(topic.name)),
                  .caption = joinFacts(
                      {DataFlow::tr("Topic"), schema == inputs_.schemas.end() ? QString() : schema->second}),
-                 .name = qt(topic.name),
+                 .name = readableName(topic.name),
                  .status = joinFacts({DataFlow::tr("%n partition(s)", nullptr, topic.partitions), fact}),
                  .page = u"topic"_s,
                  .path = {qt(topic.name)}});

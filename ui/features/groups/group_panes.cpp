@@ -1,5 +1,6 @@
 #include "ui/features/groups/group_panes.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/groups/group_page.h"
@@ -16,7 +17,8 @@ struct GroupPanes {
     Q_DECLARE_TR_FUNCTIONS(ui::GroupPanes)
 };
 QString groupCount(const ClusterContext& cluster) {
-    const std::size_t count = cluster.bridge().groups().size();
+    const auto count = std::ranges::count_if(
+        cluster.bridge().groups(), [](const auto& group) { return !isGroupHidden(group.first.id); });
     return count > 0 ? QString::number(count) : QString();
 }
 

@@ -1,7 +1,9 @@
 #include "ui/features/groups/groups_page.h"
 
+#include "api/analysis/internal.h"
 #include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -103,6 +105,7 @@ void GroupsPage::refresh() {
     GroupLags& lags = GroupLags::of(cluster_.bridge());
     lags.update(QDateTime::currentMSecsSinceEpoch());
     for (const api::Group& group : groupPoller_->groups()) {
+        if (isGroupHidden(group.id)) continue;
         const std::optional<qint64> lag = api::lag_of(cluster_.bridge().rows(), group.offsets);
         behind += lag.value_or(0);
         const auto members = static_cast<qlonglong>(group.members.size());
@@ -112,7 +115,9 @@ void GroupsPage::refresh() {
         const GroupLags::Line* line = lags.find(group.id);
         lines.push_back(
             {qt(group.id),
-             {{qt(group.id), {}, {}},
+             {{readableName(group.id),
+               {},
+               api::is_internal_group(group.id) ? qt(group.id).toHtmlEscaped() : QString()},
               {groupStateText(group.state), {}, groupStateHelp(group.state)},
               textCell(group.type),
               textCell(group.protocol),

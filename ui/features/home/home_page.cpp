@@ -1,6 +1,7 @@
 #include "ui/features/home/home_page.h"
 
 #include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
@@ -45,9 +46,7 @@ enum StatIndex { health, brokers, topics, partitions, underReplicated, records, 
 struct Totals {
     double in = 0, out = 0;
     std::int64_t used = 0, size = 0;
-    std::int64_t topics = 0, internal = 0;                  ///< User topics and internal topics.
-    std::int64_t partitions = 0, replicas = 0, records = 0; ///< These count user topics only.
-    std::int64_t internalPartitions = 0;
+    std::int64_t topics = 0, partitions = 0, replicas = 0, records = 0; ///< Without hidden topics.
     bool isSizeKnown = true; ///< Kafka reports the size of a disk since 3.3 (KIP-827).
     bool known = false;      ///< False if the cluster is stopped and has not reported its topics.
 };
@@ -62,11 +61,7 @@ Totals totalsOf(const SessionBridge& bridge) {
         t.isSizeKnown &= row.disk_size > 0 || row.state == api::NodeState::offline;
     }
     for (const auto& [key, row] : bridge.topics()) {
-        if (row.internal) {
-            ++t.internal;
-            t.internalPartitions += row.partitions;
-            continue;
-        }
+        if (isTopicHidden(key.name)) continue;
         ++t.topics;
         t.partitions += row.partitions;
         t.replicas += std::int64_t{row.partitions} * row.replication_factor;
@@ -81,14 +76,10 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
     const auto figure = [&](std::int64_t count) {
         return t.known ? format::number(count) : QString(format::none);
     };
-    strip.set(topics, figure(t.topics),
-              t.internal > 0 ? HomePage::tr("+ %1 internal").arg(format::number(t.internal)) : QString(),
-              style::Tone::normal, HomePage::tr("The cluster keeps its own state in internal topics."));
+    strip.set(topics, figure(t.topics), {});
     strip.set(partitions, figure(t.partitions),
-              t.internalPartitions > 0
-                  ? HomePage::tr("+ %1 internal").arg(format::number(t.internalPartitions))
-              : t.replicas > t.partitions ? HomePage::tr("%1 replicas").arg(format::number(t.replicas))
-                                          : QString());
+              t.replicas > t.partitions ? HomePage::tr("%1 replicas").arg(format::number(t.replicas))
+                                        : QString());
     strip.set(records, t.known ? format::shortNumber(static_cast<double>(t.records)) : QString(format::none),
               {}, style::Tone::normal,
               HomePage::tr("%1 records: high watermark minus log start offset, summed over partitions. An "
@@ -411,7 +402,7 @@ void HomePage::refreshNextStep() {
     const api::ClusterRow& row = cluster_.bridge().cluster();
     const bool running = row.state == api::ClusterState::running;
     if (running) {
-        nextStepStack_->setCurrentIndex(cluster_.bridge().topics().empty() ? 1 : 2);
+        nextStepStack_->setCurrentIndex(totalsOf(cluster_.bridge()).topics == 0 ? 1 : 2);
         return;
     }
     nextStepStack_->setCurrentIndex(0);

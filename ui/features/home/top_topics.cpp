@@ -1,5 +1,6 @@
 #include "ui/features/home/top_topics.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/tabular.h"
 #include "ui/core/style/theme.h"
@@ -25,7 +26,8 @@ public:
     }
 
     void set(const api::TopicRow& row, double largest) {
-        name_ = QString::fromStdString(row.name);
+        name_ = qt(row.name);
+        setText(readableName(row.name));
         rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
                 : row.records == 1
                     ? TopTopics::tr("1 record")
@@ -34,7 +36,7 @@ public:
                            : TopTopics::tr("at most %1 records"))
                           .arg(format::shortNumber(static_cast<double>(row.records)));
         barFraction_ = largest > 0 ? row.records_in_rate / largest : 0;
-        setAccessibleName(name_ + u", "_s + rate_);
+        setAccessibleName(text() + u", "_s + rate_);
         update();
     }
     const QString& name() const { return name_; }
@@ -54,7 +56,8 @@ protected:
         font.setUnderline(hasFocus());
         painter.setFont(font);
         painter.setPen(underMouse() || hasFocus() ? c.accent : c.text);
-        const QString shown = QFontMetricsF(font).elidedText(name_, Qt::ElideMiddle, text.width() - used);
+        const QString shown =
+            QFontMetricsF(font).elidedText(this->text(), Qt::ElideMiddle, text.width() - used);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter, shown);
         drawMeter(painter, {0, text.bottom() + 4, text.width(), 4}, barFraction_, c.accentLine);
     }
@@ -88,7 +91,7 @@ TopTopics::TopTopics(ClusterContext& cluster, QWidget* parent)
 void TopTopics::refresh() {
     std::vector<const api::TopicRow*> rows;
     for (const auto& [key, row] : cluster_.bridge().topics())
-        if (!row.internal) rows.push_back(&row);
+        if (!isTopicHidden(key.name)) rows.push_back(&row);
     const std::size_t shown = std::min(rows.size(), max_lines);
     std::ranges::partial_sort(rows, rows.begin() + static_cast<std::ptrdiff_t>(shown),
                               [](const auto* a, const auto* b) {

@@ -1,5 +1,6 @@
 #include "ui/features/partitions/partition_matrix.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
@@ -57,6 +58,7 @@ void PartitionMatrix::setRows(const api::RowStore& rows) {
     }
     keys_.reserve(rows.partitions.size());
     for (const auto& [key, row] : rows.partitions) {
+        if (isPartitionHidden(row, reach)) continue;
         const auto index = static_cast<std::uint32_t>(keys_.size());
         keys_.push_back(key);
         for (const std::int32_t id : row.replicas) {

@@ -1,5 +1,7 @@
 #include "ui/features/partitions/partitions_model.h"
 
+#include "api/analysis/internal.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
@@ -75,6 +77,10 @@ void PartitionsModel::load() {
     for (auto at = store.lower_bound({topic_, 0}); at != store.end() && matchesTopic(at->first); ++at)
         rows_.push_back(at->second);
     endResetModel();
+}
+
+bool PartitionsModel::isHidden(const api::PartitionRow& row) const {
+    return topic_.empty() && isPartitionHidden(row, bridge_.reach());
 }
 
 int PartitionsModel::rowOf(const api::PartitionKey& key) const {
@@ -310,6 +316,7 @@ PartitionsFilter::PartitionsFilter(PartitionsModel& model, QObject* parent)
     : QSortFilterProxyModel(parent), model_(model) {
     setSourceModel(&model_);
     setSortRole(PartitionsModel::sortRole);
+    connect(&InternalItems::instance(), &InternalItems::changed, this, &PartitionsFilter::invalidate);
 }
 
 void PartitionsFilter::setText(const QString& text) {
@@ -334,7 +341,7 @@ void PartitionsFilter::setBroker(int broker) {
 
 bool PartitionsFilter::filterAcceptsRow(int row, const QModelIndex&) const {
     const api::PartitionRow& it = model_.row(row);
-    if (!topic_.empty() && it.key.topic != topic_) return false;
+    if (model_.isHidden(it) || (!topic_.empty() && it.key.topic != topic_)) return false;
     if (broker_ >= 0 && std::find(it.replicas.begin(), it.replicas.end(), broker_) == it.replicas.end())
         return false;
     const auto counts = [is = model_.stateOf(it)](api::PartitionState selected) {
@@ -353,7 +360,7 @@ bool PartitionsFilter::lessThan(const QModelIndex& left, const QModelIndex& righ
     const auto a = model_.stateOf(model_.row(left.row()));
     const auto b = model_.stateOf(model_.row(right.row()));
     const auto place = [this](const QModelIndex& it) {
-        return std::pair(model_.row(it.row()).key.topic.starts_with("__"), it.row());
+        return std::pair(api::is_internal_topic(model_.row(it.row()).key.topic), it.row());
     };
     return a != b ? a > b : place(left) < place(right);
 }

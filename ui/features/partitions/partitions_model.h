@@ -29,6 +29,8 @@ public:
     api::PartitionState stateOf(const api::PartitionRow& row) const {
         return api::state_of(row, bridge_.reach());
     }
+    /// The model of one topic hides nothing.
+    bool isHidden(const api::PartitionRow& row) const;
     /// Returns -1 if the partition is not in the model.
     int rowOf(const api::PartitionKey& key) const;
 

@@ -1,6 +1,6 @@
 #include "ui/features/partitions/partitions_page.h"
 
-#include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
@@ -82,7 +82,7 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     connect(&bridge, &SessionBridge::partitionsChanged, this, &PartitionsPage::refreshSoon);
     connect(&bridge, &SessionBridge::brokersChanged, this, &PartitionsPage::refreshSoon);
     connect(&bridge, &SessionBridge::clusterChanged, this, &PartitionsPage::refreshSoon);
-    connect(&Health::of(bridge), &Health::changed, this, &PartitionsPage::refreshSoon);
+    connect(&bridge, &SessionBridge::reachChanged, this, &PartitionsPage::refreshSoon);
     connect(&bridge, &SessionBridge::reset, this, &PartitionsPage::refreshSoon);
     connect(&model_, &QAbstractItemModel::modelReset, this, [this] {
         if (selectedKey_) choose(*selectedKey_);
@@ -172,7 +172,7 @@ QWidget* PartitionsPage::buildTable() {
     });
     empty_ = new EmptyState(this);
     connect(empty_, &EmptyState::triggered, this, [this] {
-        if (model_.rowCount() > 0) return clearFilters();
+        if (!summary_->text().isEmpty()) return clearFilters();
         cluster_.run(cluster_.isRunning() ? u"topic.create"_s : u"cluster.start"_s);
     });
     auto* card = new Card(this);
@@ -212,6 +212,8 @@ QWidget* PartitionsPage::buildMatrix() {
 void PartitionsPage::open(const QStringList& path) {
     const QString kind = path.value(0);
     if (kind.isEmpty()) return;
+    if (kind != "state"_L1 && isTopicHidden(path.value(1).toStdString()))
+        InternalItems::instance().setShown(true);
     clearFilters();
     if (kind == "state"_L1) {
         for (const QString& wanted : path.mid(1))
@@ -269,7 +271,15 @@ void PartitionsPage::refreshSoon() {
 
 void PartitionsPage::refresh() {
     const api::RowStore& rows = cluster_.bridge().rows();
-    const api::PartitionCounts& counts = Health::of(cluster_.bridge()).summary().partitions;
+    api::PartitionCounts counts;
+    qint64 topics = 0;
+    const std::string* lastTopic = nullptr;
+    for (const auto& [key, row] : rows.partitions) {
+        if (model_.isHidden(row)) continue;
+        counts.add(model_.stateOf(row));
+        topics += !lastTopic || *lastTopic != key.topic;
+        lastTopic = &key.topic;
+    }
     for (FilterChip* chip : chips_) {
         const auto state = static_cast<PartitionState>(chip->key());
         chip->setCount(counts.count(state));
@@ -277,8 +287,7 @@ void PartitionsPage::refresh() {
         if (state == PartitionState::writes_wait)
             chip->setVisible(chip->isChecked() || counts.count(state) > 0);
     }
-    const auto all = static_cast<qint64>(rows.partitions.size());
-    const auto topics = static_cast<qint64>(rows.topics.size());
+    const qint64 all = counts.all();
     QString summaryText = topics == 1
                               ? tr("%1 in 1 topic").arg(format::number(all))
                               : tr("%1 in %2 topics").arg(format::number(all), format::number(topics));
@@ -299,7 +308,7 @@ void PartitionsPage::refresh() {
         if (!table_->currentIndex().isValid() && !selectedKey_) table_->setCurrentIndex(filter_.index(0, 0));
         return;
     }
-    if (model_.rowCount() > 0)
+    if (all > 0)
         empty_->set(u"search"_s, tr("No matching partitions"),
                     tr("%1 partitions are filtered out.").arg(format::number(all)),
                     tr("Show all partitions"));
@@ -319,6 +328,7 @@ void PartitionsPage::refreshGroups() {
     std::map<QString, Group> groups;
     const api::RowStore& rows = cluster_.bridge().rows();
     for (const auto& [key, row] : rows.partitions) {
+        if (model_.isHidden(row)) continue;
         const bool bad = model_.stateOf(row) != PartitionState::healthy;
         const auto add = [&](const QString& id, const QString& name) {
             Group& group = groups[id];
@@ -327,7 +337,7 @@ void PartitionsPage::refreshGroups() {
             group.bad += bad ? 1 : 0;
         };
         if (groupBy_ == Grouping::topic)
-            add(QString::fromStdString(key.topic), QString::fromStdString(key.topic));
+            add(qt(key.topic), readableName(key.topic));
         else
             for (const std::int32_t id : row.replicas) add(QString::number(id), tr("Broker %1").arg(id));
     }

@@ -1,5 +1,6 @@
 #include "ui/features/timeline/timeline_model.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
@@ -235,11 +236,11 @@ QString TimelineGroup::object() const {
             if constexpr (requires { it.fault.key; })
                 return faultObject(it.fault);
             else if constexpr (requires { it.group; })
-                return qt(it.group);
+                return readableName(it.group);
             else if constexpr (requires { it.controller; })
                 return Timeline::tr("Controller %1").arg(it.controller);
             else if constexpr (requires { it.topic; })
-                return qt(it.topic);
+                return readableName(it.topic);
             else if constexpr (requires { it.broker + 1; })
                 return Timeline::tr("Broker %1").arg(it.broker);
             return QString();
@@ -275,8 +276,14 @@ void TimelineGroup::addIsr(const api::IsrChanged& isr) {
 TimelineModel::TimelineModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), history_(History::of(bridge)) {
     connect(&history_, &History::appended, this, &TimelineModel::onEventsAppended);
-    for (std::size_t i = 0; i < history_.events().size(); ++i)
-        add(history_.firstNumber() + i, history_.events()[i]);
+    const auto load = [this] {
+        beginResetModel();
+        groups_.clear();
+        endResetModel();
+        onEventsAppended(static_cast<int>(history_.events().size()));
+    };
+    connect(&InternalItems::instance(), &InternalItems::changed, this, load);
+    load();
 }
 
 void TimelineModel::onEventsAppended(int count) {
@@ -297,6 +304,7 @@ TimelineGroup* TimelineModel::findSimilarGroup(const api::Event& event) {
 }
 
 void TimelineModel::add(quint64 number, const api::Event& event) {
+    if (isEventHidden(event)) return;
     TimelineGroup* into = findSimilarGroup(event);
     const bool fresh = !into;
     if (fresh) {

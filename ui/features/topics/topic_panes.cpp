@@ -1,5 +1,6 @@
 #include "ui/features/topics/topic_panes.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
@@ -23,7 +24,7 @@ struct TopicPanes {
 QString topicCount(const ClusterContext& cluster) {
     qsizetype count = 0;
     for (const auto& [key, row] : cluster.bridge().topics())
-        if (!row.internal) ++count;
+        if (!isTopicHidden(key.name)) ++count;
     return count > 0 ? QString::number(count) : QString();
 }
 

@@ -1,5 +1,6 @@
 #include "ui/features/topics/topics_model.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
@@ -127,7 +128,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
     if (!isKnown(bridge_.cluster(), dataKindOfColumn(column))) return QString(format::none);
     switch (column) {
     case name:
-        return QString::fromStdString(row.name);
+        return readableName(row.name);
     case partitions:
         return format::number(row.partitions);
     case records:
@@ -157,7 +158,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
 QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     switch (column) {
     case name:
-        return row.internal ? tr("Internal topic: the cluster keeps its own state here.") : QString();
+        return row.internal ? tr("Internal topic %1").arg(qt(row.name)) : QString();
     case records:
         return row.cleanup_policy.find("compact") == std::string::npos
                    ? QString()
@@ -217,8 +218,6 @@ QVariant TopicsModel::data(const QModelIndex& index, int role) const {
         return sortValue(row, index.column());
     case shareRole:
         return row.bytes_in_rate / fullScaleRate_;
-    case internalRole:
-        return row.internal;
     }
     return {};
 }
@@ -270,6 +269,7 @@ QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
 TopicsFilter::TopicsFilter(QObject* parent) : QSortFilterProxyModel(parent) {
     setSortRole(TopicsModel::sortRole);
     setSortCaseSensitivity(Qt::CaseInsensitive);
+    connect(&InternalItems::instance(), &InternalItems::changed, this, &TopicsFilter::invalidate);
 }
 
 void TopicsFilter::setText(const QString& text) {
@@ -277,15 +277,10 @@ void TopicsFilter::setText(const QString& text) {
     invalidateFilter();
 }
 
-void TopicsFilter::setShowInternal(bool show) {
-    showInternal_ = show;
-    invalidateFilter();
-}
-
-bool TopicsFilter::filterAcceptsRow(int row, const QModelIndex& parent) const {
-    const QModelIndex at = sourceModel()->index(row, TopicsModel::name, parent);
-    if (!showInternal_ && at.data(TopicsModel::internalRole).toBool()) return false;
-    const QString name = at.data().toString();
+bool TopicsFilter::filterAcceptsRow(int row, const QModelIndex&) const {
+    const std::string& topic = static_cast<const TopicsModel*>(sourceModel())->topic(row).name;
+    if (isTopicHidden(topic)) return false;
+    const QString name = qt(topic) + u' ' + readableName(topic);
     return std::all_of(words_.begin(), words_.end(),
                        [&](const QString& word) { return name.contains(word, Qt::CaseInsensitive); });
 }

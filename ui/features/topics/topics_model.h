@@ -18,7 +18,6 @@ public:
     static constexpr int sortRole = Qt::UserRole;
     /// The incoming rate relative to the busiest topic's, from 0 to 1.
     static constexpr int shareRole = Qt::UserRole + 1;
-    static constexpr int internalRole = Qt::UserRole + 2;
 
     explicit TopicsModel(SessionBridge& bridge, QObject* parent = nullptr);
 
@@ -47,20 +46,18 @@ private:
     double fullScaleRate_ = 1000; ///< The incoming rate of a full bar.
 };
 
-/// Filters topics by words in the name, and optionally hides internal topics.
+/// Filters topics by words in the name, and omits hidden topics (internal_items.h).
 class TopicsFilter : public QSortFilterProxyModel {
     Q_OBJECT
 public:
     explicit TopicsFilter(QObject* parent = nullptr);
     void setText(const QString& text);
-    void setShowInternal(bool show);
 
 protected:
     bool filterAcceptsRow(int row, const QModelIndex& parent) const override;
 
 private:
     QStringList words_;
-    bool showInternal_ = false;
 };
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/topics/topics_pane.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -17,7 +18,6 @@
 #include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/features/topics/rate_delegate.h"
 
-#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -38,7 +38,7 @@ namespace {
 
 /// The topics of some services can be deleted after a warning.
 bool isProtectedTopic(const api::TopicRow& topic) {
-    return topic.internal && serviceTopicWarning(topic.name).isEmpty();
+    return topic.name.starts_with("__") && serviceTopicWarning(topic.name).isEmpty();
 }
 
 } // namespace
@@ -79,10 +79,6 @@ void TopicsPane::buildBar() {
         filter_.setText(text);
         refresh();
     });
-    showInternal_ = new QCheckBox(tr("Internal topics"), this);
-    showInternal_->setToolTip(tr("Also show the topics in which the cluster keeps its own state"));
-    connect(showInternal_, &QCheckBox::toggled, &filter_, &TopicsFilter::setShowInternal);
-    connect(showInternal_, &QCheckBox::toggled, this, &TopicsPane::refresh);
     export_ = new QPushButton(tr("Export CSV…"), this);
     style::setKind(export_, "link"_L1);
     connect(export_, &QPushButton::clicked, this, &TopicsPane::exportCsv);
@@ -90,7 +86,6 @@ void TopicsPane::buildBar() {
     connect(delete_, &QPushButton::clicked, this, &TopicsPane::deleteTopic);
     auto* bar = new QHBoxLayout;
     bar->addWidget(filterEdit_, 1);
-    bar->addWidget(showInternal_);
     bar->addStretch();
     bar->addWidget(export_);
     bar->addWidget(delete_);
@@ -140,7 +135,7 @@ QString TopicsPane::summary() const {
     qint64 topics = 0, partitions = 0, bytes = 0, remoteBytes = 0;
     for (int row = 0; row < model_.rowCount(); ++row) {
         const api::TopicRow& topic = model_.topic(row);
-        if (topic.internal && !showInternal_->isChecked()) continue;
+        if (isTopicHidden(topic.name)) continue;
         ++topics;
         partitions += topic.partitions;
         bytes += topic.size;

@@ -7,7 +7,6 @@
 
 #include <QTimer>
 
-class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -48,7 +47,6 @@ private:
     TopicsModel model_;
     TopicsFilter filter_;
     QLineEdit* filterEdit_ = nullptr;
-    QCheckBox* showInternal_ = nullptr;
     QPushButton* create_ = nullptr;
     QPushButton* delete_ = nullptr;
     QPushButton* export_ = nullptr;

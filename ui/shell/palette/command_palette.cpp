@@ -1,5 +1,6 @@
 #include "ui/shell/palette/command_palette.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
@@ -122,9 +123,10 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
              .icon = icon});
     };
     const auto& topics = cluster.bridge().topics();
-    for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
+    for (const auto& [key, row] : topics)
+        if (!isTopicHidden(key.name)) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
-        add(key.id, tr("Group"), u"group"_s, u"groups"_s);
+        if (!isGroupHidden(key.id)) add(key.id, tr("Group"), u"group"_s, u"groups"_s);
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
