@@ -73,8 +73,7 @@ QStringList fontFamilies() {
     return {u"DejaVu Sans"_s, QFontDatabase::hasFamily(inter) ? inter : u"DejaVu Serif"_s};
 }
 
-QImage pictureOf(WindowFixture& fixture) {
-    QWidget& window = fixture.window();
+QImage pictureOf(QWidget& window) {
     QImage picture = window.grab().toImage();
     QWidget* dialog = dialogOver(window);
     if (!dialog) return picture;
@@ -111,8 +110,8 @@ int paintGallery(const QString& to, const QStringList& wanted) {
                         Theme::instance().setMode(mode);
                         folder.mkpath(look.name());
                         settle(fixture);
-                        pictureOf(fixture).save(folder.filePath(look.name() + u'/' + name + u".png"_s), "PNG",
-                                                80);
+                        pictureOf(fixture.window())
+                            .save(folder.filePath(look.name() + u'/' + name + u".png"_s), "PNG", 80);
                     }
                     QWidget* dialog = dialogOver(fixture.window());
                     for (const QString& it : unreadableTexts(dialog ? *dialog : fixture.window())) {

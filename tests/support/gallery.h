@@ -5,16 +5,15 @@
 #include <QImage>
 #include <QString>
 #include <QStringList>
+#include <QWidget>
 
 namespace support {
-
-class WindowFixture;
 
 /// Two different fonts: one that is always installed, then the preferred font or a wide substitute.
 QStringList fontFamilies();
 
 /// Renders the window with the open dialog centered over it.
-QImage pictureOf(WindowFixture& fixture);
+QImage pictureOf(QWidget& window);
 /// Renders the scenes whose names start with a prefix in `wanted` (all if empty) into `folder`. Prints the
 /// unreadable texts to standard output and returns their number.
 int paintGallery(const QString& folder, const QStringList& wanted);

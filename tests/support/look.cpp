@@ -38,7 +38,7 @@ int showScene(const QStringList& args) {
     fixture.window().resize(size.value(0).toInt(), size.value(1).toInt());
     scene->play(fixture);
     support::settle(fixture);
-    if (args.size() > 4) return support::pictureOf(fixture).save(args.at(4)) ? 0 : 1;
+    if (args.size() > 4) return support::pictureOf(fixture.window()).save(args.at(4)) ? 0 : 1;
     QTimer second;
     QObject::connect(&second, &QTimer::timeout, &fixture.window(), [&] {
         if (!fixture.sessions().empty()) fixture.session().tick();

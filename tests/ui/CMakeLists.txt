@@ -1,6 +1,7 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Gui Widgets Test)
 
 add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/gallery.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/accessibility.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/painted_text.cpp" "${CMAKE_SOURCE_DIR}/tests/support/scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_account.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_admin.cpp"
@@ -44,18 +45,27 @@ target_include_directories(riparium_look PRIVATE "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_look PRIVATE riparium_ui riparium_ui_test_support)
 
 # The window over the real engine.
-target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
-               "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h"
-               "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/cluster_copy.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp"
-               "${CMAKE_SOURCE_DIR}/app/contexts.cpp")
-target_include_directories(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}")
-target_link_libraries(ui_tests PRIVATE riparium_gateway riparium_external)
+add_library(riparium_real_window STATIC "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
+            "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/cluster_copy.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp"
+            "${CMAKE_SOURCE_DIR}/app/contexts.cpp" "${CMAKE_SOURCE_DIR}/tests/support/reference_window.cpp")
+target_include_directories(riparium_real_window PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_compile_definitions(riparium_real_window PRIVATE RIPARIUM_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
+                           RIPARIUM_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+target_link_libraries(riparium_real_window PUBLIC riparium_ui riparium_gateway riparium_external Qt6::Test)
+riparium_batches(riparium_real_window 16 widgets)
+riparium_cold(riparium_real_window -Og)
+target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
+target_link_libraries(ui_tests PRIVATE riparium_real_window)
+
+# The window on the reference cluster; see tests/reference/run.
+add_executable(riparium_reference EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/reference/reference.cpp")
+target_link_libraries(riparium_reference PRIVATE riparium_real_window riparium_ui_test_support)
+riparium_cold(riparium_reference -Og)
 
 # Takes the screenshots of the README and the user guide; see tests/screenshots.
-add_executable(riparium_screenshots EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/support/screenshots.cpp"
-               "${CMAKE_SOURCE_DIR}/app/sessions.cpp")
-target_include_directories(riparium_screenshots PRIVATE "${CMAKE_SOURCE_DIR}/tests")
-target_link_libraries(riparium_screenshots PRIVATE riparium_ui riparium_gateway Qt6::Test)
+add_executable(riparium_screenshots EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/support/screenshots.cpp")
+target_link_libraries(riparium_screenshots PRIVATE riparium_real_window)
+riparium_cold(riparium_screenshots -Og)
 
 # Qt's offscreen platform cannot drag, so this test uses the X server that tests/run provides.
 set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_PLATFORM=set:xcb")
