@@ -1,13 +1,6 @@
 #include "ui/features/connectors/connector_detail.h"
 
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/painting.h"
 #include "ui/features/connectors/cause_tab.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_editor.h"
@@ -15,14 +8,12 @@
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/dead_letter_tab.h"
 #include "ui/features/connectors/offsets_tab.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/connectors/worker_log_view.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/schemas/schema_code_edit.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QMenu>
 
 namespace ui {
 
@@ -36,30 +27,9 @@ bool canResume(const api::ConnectorStatus& connector) {
 
 } // namespace
 
-class ConnectorDetail::Badge : public QWidget {
-public:
-    using QWidget::QWidget;
-    void setHealth(api::ConnectorHealth health) {
-        health_ = health;
-        setAccessibleName(displayName(health));
-        setFixedSize(qRound(badgeWidth(displayName(health))) + 2, fontMetrics().height() + 10);
-        update();
-    }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        drawBadge(painter, width() - 1, height() / 2.0, displayName(health_), stateColors(health_));
-    }
-
-private:
-    api::ConnectorHealth health_ = api::ConnectorHealth::starting;
-};
-
-ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent) : Card(parent), cluster_(cluster) {
+ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent)
+    : DetailPane(parent), cluster_(cluster) {
     setObjectName(u"connectorDetail"_s);
-    body()->setContentsMargins(16, 10, 16, 12);
     body()->setSpacing(4);
     buildHeader();
     body()->addWidget(banner_ = new Banner(this));
@@ -67,11 +37,6 @@ ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent) : Car
 }
 
 void ConnectorDetail::buildHeader() {
-    name_ = new ElidedLabel(Qt::ElideMiddle, this);
-    style::styleLabel(name_, style::Text::title);
-    badge_ = new Badge(this);
-    summary_ = new ElidedLabel(this);
-    style::setTone(summary_, style::Tone::muted);
     edit_ = makeButton(tr("Edit…"), "editConnector", this,
                        [this] { ConnectorEditor::edit(cluster_, this, connector_); });
     pause_ = makeButton({}, "pauseConnector", this, [this] {
@@ -81,10 +46,8 @@ void ConnectorDetail::buildHeader() {
         control(connector_,
                 connector_.health == api::ConnectorHealth::failed ? Action::restart_failed : Action::restart);
     });
-    more_ = makeButton(tr("More"), "connectorMenu", this, [this] { showMenu(); });
-    QHBoxLayout* row = lineOf({name_, badge_, summary_}, {edit_, pause_, restart_, more_});
-    row->setStretchFactor(summary_, 1);
-    body()->addLayout(row);
+    addActions({edit_, pause_, restart_,
+                new MenuButton(tr("More"), "connectorMenu", this, [this](QMenu& menu) { fillMenu(menu); })});
 }
 
 void ConnectorDetail::buildTabs() {
@@ -102,7 +65,7 @@ void ConnectorDetail::buildTabs() {
                             {tr("Worker")},
                             {u"AZ"_s},
                             {tr("Records"), true}},
-                           {60, 120, 130, -150, 60, 110}, this);
+                           this);
     tasks_->empty().setCompact();
     tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
     QVBoxLayout* tasks = addTab(tr("Tasks"));
@@ -122,9 +85,8 @@ void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
     const bool showsCause = connector.failure && (isOther || (!connector_.failure && tasks_->isVisible()));
     connector_ = connector;
     if (isOther) banner_->hide();
-    name_->setText(qt(connector.ref.name));
-    badge_->setHealth(connector.health);
-    summary_->setText(connectorSummary(connector));
+    setHeading(qt(connector.ref.name), connectorSummary(connector));
+    setStatus(displayName(connector.health), stateColors(connector.health));
     cause_->setConnector(connector);
     showTasks();
     config_->setCode(connectorConfigText(connector.config, ConfigSyntax::json).trimmed());
@@ -151,7 +113,7 @@ void ConnectorDetail::showTasks() {
     for (const api::ConnectorTask& task : connector_.tasks)
         lines.push_back({format::id(task.id),
                          {idCell(task.id),
-                          {displayName(task.health), {}, {}, isFailing(task.health)},
+                          pillCell(displayName(task.health), stateColors(task.health)),
                           {qt(task.state)},
                           {qt(task.worker)},
                           {qt(task.az)},
@@ -170,24 +132,23 @@ void ConnectorDetail::updateButtons() {
                  failed ? tr("Restart the failed tasks") : tr("Restart the connector and all its tasks"));
 }
 
-void ConnectorDetail::showMenu() {
-    auto* menu = new QMenu(more_);
+void ConnectorDetail::fillMenu(QMenu& menu) {
     const api::ConnectorStatus it = connector_; // A poll can replace the connector while the menu is open.
     const auto addChange = [&](const QString& text, const std::function<void()>& run) {
-        menu->addAction(text, this, run)->setEnabled(connectorChangeDisabledReason(cluster_).isEmpty());
+        menu.addAction(text, this, run)->setEnabled(connectorChangeDisabledReason(cluster_).isEmpty());
     };
     if (!it.consumer_group.empty())
-        menu->addAction(tr("Show the consumer group"), this,
-                        [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
+        menu.addAction(tr("Show the consumer group"), this,
+                       [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
     if (!it.arn.empty())
-        menu->addAction(tr("Copy ARN"), this, [it] { QGuiApplication::clipboard()->setText(qt(it.arn)); });
+        menu.addAction(tr("Copy ARN"), this, [it] { QGuiApplication::clipboard()->setText(qt(it.arn)); });
     if (const QString task = tasks_->key(); !task.isEmpty())
         addChange(tr("Restart task %1").arg(task), [this, it, task] {
             submitOrShowError(cluster_, api::ControlConnector{it.ref, Action::restart, task.toInt()}, banner_,
                               [this] { emit changed(); });
         });
     if (it.arn.empty()) addChange(tr("Stop"), [this, it] { control(it, Action::stop); });
-    menu->addSeparator();
+    menu.addSeparator();
     addChange(tr("Delete…"), [this, it] {
         const QString name = qt(it.ref.name);
         confirmDeletion(cluster_, this,
@@ -196,7 +157,6 @@ void ConnectorDetail::showMenu() {
                          tr("Delete connector")},
                         [this, it] { control(it, Action::remove); });
     });
-    popUp(menu, more_->mapToGlobal(more_->rect().bottomLeft()));
 }
 
 void ConnectorDetail::control(const api::ConnectorStatus& connector, Action action) {

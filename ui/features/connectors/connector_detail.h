@@ -3,23 +3,17 @@
 // dead letter queue. The Connectors and Data flow pages embed it. UI thread.
 
 #include "features/kafka_connect/api/connector_commands.h"
-#include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/card.h"
-
-#include <QPushButton>
-#include <QTabWidget>
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
 
-class Banner;
 class CauseTab;
 class DeadLetterTab;
 class OffsetsTab;
 class SchemaCodeEdit;
-class TableCard;
 class WorkerLogView;
 
-class ConnectorDetail : public Card {
+class ConnectorDetail : public DetailPane {
     Q_OBJECT
 public:
     ConnectorDetail(ClusterContext& cluster, QWidget* parent);
@@ -31,20 +25,18 @@ signals:
     void changed();
 
 private:
-    class Badge;
     using Action = api::ControlConnector::Action;
     void buildHeader();
     void buildTabs();
     void showTasks();
     void updateButtons();
-    void showMenu();
+    void fillMenu(QMenu& menu);
     void control(const api::ConnectorStatus& connector, Action action);
 
     ClusterContext& cluster_;
     api::ConnectorStatus connector_;
-    QLabel *name_, *summary_, *notices_;
-    Badge* badge_;
-    QPushButton *edit_, *pause_, *restart_, *more_;
+    QLabel* notices_;
+    QPushButton *edit_, *pause_, *restart_;
     Banner* banner_;
     QTabWidget* tabs_;
     CauseTab* cause_;

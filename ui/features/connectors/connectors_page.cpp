@@ -3,19 +3,12 @@
 #include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/copy_field.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_flow.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connectors_tab.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
 #include "ui/features/connectors/plugins_tab.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/connectors/workers_tab.h"
 
 #include <QScopedValueRollback>
@@ -104,33 +97,24 @@ void addConnectorPanes(PaneRegistry& registry) {
 }
 
 ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    filter_ = makeFilterLine(tr("Filter connectors"), tr("Filter connectors"), this);
-    enabled_ = new QCheckBox(tr("Enable Kafka Connect"), this);
-    enabled_->setObjectName(u"enableConnect"_s);
-    enabled_->setToolTip(tr("Connectors and their offsets are kept while Kafka Connect is off"));
-    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
-        enabled_->setChecked(!on); // It follows the cluster's state.
-        on ? enable() : submitOrShowError(cluster_, api::EnableConnect{0}, banner_);
-    });
-    create_ = makeButton(tr("Create connector…"), "createConnector", this,
-                         [this] { ConnectorEditor::start(cluster_, this); });
-    style::setKind(create_, "primary"_L1);
-    url_ = new CopyField(tr("REST API URL"), CopyField::Lines::one, this);
-    url_->setMinimumWidth(QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(u'0') * 32);
-    filter_->setMinimumWidth(fontMetrics().horizontalAdvance(filter_->placeholderText()) + 48);
-    QVBoxLayout* column = beginPage(this, tr("Connectors"), {filter_}, {enabled_, url_, create_});
+    switch_ = new FeatureSwitch(tr("Enable Kafka Connect"), "enableConnect", tr("REST API URL"), this);
+    switch_->toggle()->setToolTip(tr("Connectors and their offsets are kept while Kafka Connect is off"));
+    switch_->toggle()->setVisible(!cluster.isExternal());
+    connect(switch_, &FeatureSwitch::requested, this,
+            [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableConnect{0}, banner_); });
+    create_ = makePrimaryButton(tr("Create connector…"), "createConnector", this,
+                                [this] { ConnectorEditor::start(cluster_, this); });
+    QVBoxLayout* column = beginPage(this, tr("Connectors"), {switch_}, {create_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(tabs_ = makeTabs("connectTabs", this), 1);
     tabs_->setTabBarAutoHide(true);
-    tabs_->addTab(connectors_ = new ConnectorsTab(cluster, *filter_, this), tr("Connectors"));
+    tabs_->addTab(connectors_ = new ConnectorsTab(cluster, *switch_, this), tr("Connectors"));
     if (!cluster.isExternal()) {
         tabs_->addTab(new PluginsTab(cluster, *banner_, this), tr("Plugins"));
         tabs_->addTab(new WorkersTab(cluster, *banner_, this), tr("Workers"));
     }
     connect(tabs_, &QTabWidget::currentChanged, this, &ConnectorsPage::saveLocation);
-    connect(tabs_, &QTabWidget::currentChanged, this, &ConnectorsPage::refresh);
     connect(connectors_, &ConnectorsTab::selectionChanged, this, &ConnectorsPage::saveLocation);
-    connect(connectors_, &ConnectorsTab::enableRequested, this, &ConnectorsPage::enable);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsPage::refresh);
     refresh();
 }
@@ -140,16 +124,7 @@ void ConnectorsPage::open(const QStringList& path) {
     const QScopedValueRollback guard(navigating_, true);
     tabs_->setCurrentIndex(static_cast<int>(connectTabNames.indexOf(path.front())));
     if (tabs_->currentWidget() != connectors_) return;
-    filter_->clear();
     connectors_->select({path.value(1).toStdString(), path.value(2).toStdString()});
-}
-
-bool ConnectorsPage::find() {
-    QLineEdit* filter =
-        filter_->isVisible() ? filter_ : tabs_->currentWidget()->findChildren<QLineEdit*>().constLast();
-    filter->setFocus();
-    filter->selectAll();
-    return true;
 }
 
 void ConnectorsPage::enable() {
@@ -182,12 +157,8 @@ void ConnectorsPage::saveLocation() {
 }
 
 void ConnectorsPage::refresh() {
-    const QString url = qt(cluster_.bridge().cluster().features.get<api::ConnectRow>().url);
-    if (url != url_->text()) url_->setText(url);
-    url_->setVisible(!url.isEmpty());
-    filter_->setVisible(tabs_->currentWidget() == connectors_);
-    enabled_->setVisible(!cluster_.isExternal());
-    enabled_->setChecked(cluster_.layout().connect_workers > 0);
+    switch_->setState(cluster_.layout().connect_workers > 0,
+                      qt(cluster_.bridge().cluster().features.get<api::ConnectRow>().url));
     enableUnless(create_, connectorCreateDisabledReason(cluster_));
 }
 

@@ -3,19 +3,15 @@
 // external cluster has only the first. UI thread.
 
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/panes/service_settings.h"
 
 #include <QCheckBox>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QTabWidget>
 
 namespace ui {
 
-class Banner;
 class ConnectorsTab;
-class CopyField;
 
 void addConnectorPanes(PaneRegistry& registry);
 ServiceSettings kafkaConnectSettings();
@@ -26,7 +22,6 @@ public:
     ConnectorsPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList& path) const override { return path.mid(1, 1); }
-    bool find() override;
 
 private:
     /// Asks to install the worker first if it is missing.
@@ -36,9 +31,7 @@ private:
 
     ClusterContext& cluster_;
     bool navigating_ = false;
-    QLineEdit* filter_;
-    QCheckBox* enabled_;
-    CopyField* url_;
+    FeatureSwitch* switch_;
     QPushButton* create_;
     Banner* banner_;
     QTabWidget* tabs_;

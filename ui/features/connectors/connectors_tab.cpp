@@ -1,11 +1,8 @@
 #include "ui/features/connectors/connectors_tab.h"
 
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <algorithm>
@@ -24,29 +21,30 @@ Line connectorRow(const api::ConnectorStatus& it) {
     const qint64 running =
         std::ranges::count(it.tasks, api::ConnectorHealth::running, &api::ConnectorTask::health);
     const QString topics = toStringList(it.topics).join(u", "_s);
-    return {
-        connectorRowKey(it.ref),
-        {{qt(it.ref.name), {}, qt(it.arn)},
-         {displayName(it.health), {}, it.failure ? qt(it.failure->cause) : QString(), isFailing(it.health)},
-         {displayName(it.type), {}, qt(it.connector_class)},
-         {topics, {}, topics},
-         {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running},
-         {it.records_rate ? format::recordRate(*it.records_rate) : QString(format::none),
-          it.records_rate.value_or(-1)},
-         countCell(it.lag)}};
+    return {connectorRowKey(it.ref),
+            {{qt(it.ref.name), {}, qt(it.arn)},
+             pillCell(displayName(it.health), stateColors(it.health),
+                      it.failure ? qt(it.failure->cause) : QString()),
+             {displayName(it.type), {}, qt(it.connector_class)},
+             {topics, {}, topics},
+             {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running},
+             {it.records_rate ? format::recordRate(*it.records_rate) : QString(format::none),
+              it.records_rate.value_or(-1)},
+             countCell(it.lag)}};
 }
 
 } // namespace
 
-ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget* parent)
-    : QWidget(parent), cluster_(cluster), row_(cluster.bridge().cluster().features.get<api::ConnectRow>()) {
+ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwitch, QWidget* parent)
+    : QWidget(parent), cluster_(cluster), switch_(featureSwitch),
+      row_(cluster.bridge().cluster().features.get<api::ConnectRow>()) {
     QVBoxLayout* column = beginTab(this);
     column->addWidget(problem_ = new Banner(this));
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
     empty_->setObjectName(u"connectState"_s);
     column->addWidget(card, 1);
-    column->addWidget(splitter_ = new QSplitter(Qt::Vertical, this), 1);
+    column->addWidget(content_ = new QWidget(this), 1);
     table_ = new TableCard(u"connectorList"_s, tr("Connectors"),
                            {{tr("Name")},
                             {tr("Health")},
@@ -55,12 +53,12 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget
                             {tr("Tasks"), true},
                             {tr("Rate"), true},
                             {tr("Lag"), true}},
-                           {180, 110, 80, -130, 70, 110, 90}, splitter_);
-    table_->empty().setCompact();
-    table_->empty().set(u"search"_s, tr("No connector matches the filter"), {}, {});
-    detail_ = new ConnectorDetail(cluster, splitter_);
-    splitter_->setChildrenCollapsible(false);
-    splitter_->setSizes({2000, 4200});
+                           this);
+    table_->setFilter(filter_ = new FilterEdit(tr("Filter connectors"), this));
+    detail_ = new ConnectorDetail(cluster, this);
+    QVBoxLayout* rows = beginColumn(content_);
+    rows->addLayout(filterBar(filter_));
+    rows->addWidget(makeSplitter(Qt::Vertical, table_, 1, detail_, 2), 1);
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!hasConnect(cluster_)) return std::nullopt;
         return api::ListConnectors{};
@@ -72,18 +70,14 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget
     });
     connect(poller_, &Poller::failed, this, &ConnectorsTab::showState);
     connect(detail_, &ConnectorDetail::changed, poller_, &Poller::poll);
-    connect(&filter, &QLineEdit::textChanged, this, [this](const QString& text) {
-        table_->filter(text);
-        showConnectors();
-    });
+    connect(filter_, &QLineEdit::textChanged, this, &ConnectorsTab::showConnectors);
     connect(table_, &TableCard::selectionChanged, this, &ConnectorsTab::showSelected);
-    connect(empty_, &EmptyState::triggered, this, [this] { emptyAction_(); });
-    connect(empty_, &EmptyState::secondTriggered, this, [this] { cluster_.run(u"connector.plugins"_s); });
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsTab::onClusterChanged);
     showState();
 }
 
 void ConnectorsTab::select(const api::ConnectorRef& connector) {
+    filter_->clear();
     selected_ = connector;
     showConnectors();
     poller_->poll();
@@ -111,7 +105,7 @@ void ConnectorsTab::showConnectors() {
         selected_ = (failing == connectors_.end() ? connectors_.front() : *failing).ref;
     }
     if (table_->key() != connectorRowKey(selected_)) table_->select(connectorRowKey(selected_));
-    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    table_->ensureSelection();
     shownKey_ = table_->key();
     showSelected();
     showState();
@@ -131,63 +125,52 @@ void ConnectorsTab::showSelected() {
 
 void ConnectorsTab::showState() {
     const bool hasRows = !connectors_.empty();
-    splitter_->setVisible(hasRows);
+    content_->setVisible(hasRows);
     empty_->parentWidget()->setVisible(!hasRows);
     QString problem;
     if (hasRows || row_.state == api::ConnectRow::State::running) problem = qt(row_.problem);
     if (hasRows && problem.isEmpty()) problem = poller_->failure();
-    if (std::exchange(shownProblem_, problem) != problem)
-        problem_->showMessage(Banner::Kind::warning, problem);
-    if (problem.isEmpty()) problem_->hide();
+    problem_->setProblem(problem);
     if (!hasRows) showEmptyState();
 }
 
 void ConnectorsTab::showEmptyState() {
     using State = api::ConnectRow::State;
-    const auto enable = [this] { emit enableRequested(); };
+    const auto enable = [this] { emit switch_.requested(true); };
+    const QString icon = row_.state == State::failed ? u"warning"_s : u"plug"_s;
     const bool local = !cluster_.isExternal();
     if (local && cluster_.layout().connect_workers == 0)
-        offer(tr("Kafka Connect is off"),
-              tr("Connectors move records between topics and databases, S3, search engines and other "
-                 "systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later."),
-              tr("Enable Kafka Connect"), enable);
+        switch_.showOff(
+            *empty_, icon, tr("Kafka Connect is off"),
+            tr("Connectors move records between topics and databases, S3, search engines and other "
+               "systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later."));
     else if (!cluster_.isRunning())
-        offer(tr("No connectors to show"), notRunningReason(cluster_),
-              cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString(),
-              [this] { cluster_.run(u"cluster.start"_s); });
+        showUnavailable(*empty_, cluster_, icon, tr("No connectors to show"), notRunningReason(cluster_));
     else if (!local && (row_.state == State::off || row_.state == State::failed))
-        offer(tr("No connectors to show"),
-              row_.state == State::off ? tr("Add Kafka Connect to this cluster's connection first.")
-                                       : qt(row_.problem),
-              tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
+        empty_->offer(icon, tr("No connectors to show"),
+                      row_.state == State::off ? tr("Add Kafka Connect to this cluster's connection first.")
+                                               : qt(row_.problem),
+                      tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
     else if (row_.state == State::not_installed)
-        offer(tr("Kafka Connect is not installed"),
-              tr("Riparium downloads it once for all your clusters. You see its size and licence first."),
-              tr("Install…"), enable);
+        empty_->offer(
+            icon, tr("Kafka Connect is not installed"),
+            tr("Riparium downloads it once for all your clusters. You see its size and licence first."),
+            tr("Install…"), enable);
     else if (row_.state == State::failed)
-        offer(tr("Kafka Connect cannot start"), qt(row_.problem), tr("Start Kafka Connect"), enable);
+        empty_->offer(icon, tr("Kafka Connect cannot start"), qt(row_.problem), tr("Start Kafka Connect"),
+                      enable);
     else if (local && row_.state != State::running)
-        offer(tr("Kafka Connect is starting…"),
-              row_.problem.empty() ? tr("The Workers tab shows the log.") : qt(row_.problem));
-    else if (!poller_->failure().isEmpty())
-        offer(tr("Could not load the connectors"), poller_->failure(), tr("Retry"),
-              [this] { poller_->restart(); });
-    else if (!poller_->hasResponse())
-        offer(tr("Loading…"), {});
-    else
-        offer(tr("No connectors"),
-              tr("A source connector writes to topics, and a sink connector reads from them. Each kind of "
-                 "system needs its plugin."),
-              connectorCreateDisabledReason(cluster_).isEmpty() ? tr("Create connector…") : QString(),
-              [this] { ConnectorEditor::start(cluster_, this); });
-}
-
-void ConnectorsTab::offer(const QString& title, const QString& message, const QString& action,
-                          std::function<void()> run) {
-    const bool failed = row_.state == api::ConnectRow::State::failed;
-    empty_->set(failed ? u"warning"_s : u"plug"_s, title, message, action,
-                cluster_.isExternal() || failed ? QString() : tr("Browse plugins"));
-    emptyAction_ = std::move(run);
+        empty_->offer(icon, tr("Kafka Connect is starting…"),
+                      row_.problem.empty() ? tr("The Workers tab shows the log.") : qt(row_.problem));
+    else if (!showPending(*empty_, *poller_, tr("Could not load the connectors")))
+        empty_->offer(
+            icon, tr("No connectors"),
+            tr("A source connector writes to topics, and a sink connector reads from them. Each kind of "
+               "system needs its plugin."),
+            connectorCreateDisabledReason(cluster_).isEmpty() ? tr("Create connector…") : QString(),
+            [this] { ConnectorEditor::start(cluster_, this); });
+    if (local && row_.state != State::failed)
+        empty_->offerSecond(tr("Browse plugins"), [this] { cluster_.run(u"connector.plugins"_s); });
 }
 
 } // namespace ui

@@ -3,14 +3,10 @@
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/elided_label.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
-#include "ui/features/connectors/tab_parts.h"
 
-#include <QLineEdit>
 #include <QRegularExpression>
 #include <algorithm>
 
@@ -72,8 +68,7 @@ DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget
     openTopic_ =
         makeLinkButton(tr("Open the topic"), "openDeadLetterTopic", this, [openRecords] { openRecords({}); });
     table_ = new TableCard(u"deadLetters"_s, tr("Dead letter queue"),
-                           {{tr("Time")}, {tr("Original record")}, {tr("Value")}, {tr("Error")}},
-                           {185, 190, 160, -160}, this);
+                           {{tr("Time")}, {tr("Original record")}, {tr("Value")}, {tr("Error")}}, this);
     table_->empty().setCompact();
     beginTab(this, lineOf({summary_}, {openTopic_}))->addWidget(table_, 1);
     connect(&table_->table(), &DataTable::rowActivated, this,

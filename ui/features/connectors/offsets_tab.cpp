@@ -5,13 +5,9 @@
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
-#include "ui/features/connectors/tab_parts.h"
 
-#include <QLineEdit>
 #include <algorithm>
 
 namespace ui {
@@ -81,7 +77,7 @@ OffsetsTab::OffsetsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     edit_ = makeLinkButton(tr("Edit offset…"), "editConnectorOffset", this, [this] { edit(); });
     reset_ = makeLinkButton(tr("Reset offsets…"), "resetConnectorOffsets", this, [this] { confirmReset(); });
     table_ = new TableCard(u"connectorOffsets"_s, tr("Offsets"),
-                           {{tr("Partition")}, {tr("Committed offset")}}, {280, -200}, this);
+                           {{tr("Partition")}, {tr("Committed offset")}}, this);
     table_->empty().setCompact();
     beginTab(this, lineOf({edit_, reset_}, {}))->addWidget(table_, 1);
     connect(table_, &TableCard::selectionChanged, this, &OffsetsTab::updateButtons);
@@ -89,16 +85,7 @@ OffsetsTab::OffsetsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     poller_ = new Poller(cluster, *this,
                          [this]() -> api::Command { return api::DescribeConnectorOffsets{connector_.ref}; });
     poller_->pollWhileStopped();
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* described = response.get_if<api::ConnectorOffsetsResponse>())
-            offsets_ = described->offsets;
-        showOffsets();
-    });
-    for (const auto signal : {&Poller::failed, &Poller::reset})
-        connect(poller_, signal, this, [this] {
-            offsets_.clear();
-            showOffsets();
-        });
+    poller_->bind(&api::ConnectorOffsetsResponse::offsets, offsets_, [this] { showOffsets(); });
 }
 
 void OffsetsTab::setConnector(const api::ConnectorStatus& connector) {
@@ -110,14 +97,12 @@ void OffsetsTab::setConnector(const api::ConnectorStatus& connector) {
 }
 
 void OffsetsTab::showOffsets() {
+    if (!poller_->failure().isEmpty()) offsets_.clear();
     std::vector<Line> lines;
     for (const api::ConnectorOffset& it : offsets_) lines.push_back(connectorOffsetLine(it));
     table_->set(std::move(lines));
-    table_->empty().set(u"partition"_s,
-                        !poller_->failure().isEmpty() ? tr("Could not load the offsets")
-                        : poller_->hasResponse()      ? tr("No committed offsets")
-                                                      : tr("Loading…"),
-                        poller_->failure(), {});
+    if (!showPending(table_->empty(), *poller_, tr("Could not load the offsets")))
+        table_->empty().offer(u"partition"_s, tr("No committed offsets"));
     updateButtons();
 }
 

@@ -1,18 +1,12 @@
 #include "ui/features/connectors/plugins_tab.h"
 
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
-#include <QLineEdit>
 #include <algorithm>
 
 namespace ui {
@@ -37,6 +31,7 @@ QString pluginPublisher(api::PluginPackage::Origin origin) {
 
 Line pluginLine(const api::PluginPackage& it, int position) {
     using State = api::PluginPackage::State;
+    const style::Colors& c = style::colors();
     const QString state = it.state == State::installed ? PluginsTab::tr("Installed")
                           : it.state == State::installing
                               ? PluginsTab::tr("Installing: %1").arg(format::percent(it.fraction))
@@ -46,7 +41,9 @@ Line pluginLine(const api::PluginPackage& it, int position) {
                                                     : qt(it.tested_with);
     return {qt(it.name),
             {{qt(it.title), position},
-             {state},
+             pillCell(state, it.state == State::installed    ? c.ok
+                             : it.state == State::installing ? c.info
+                                                             : c.neutral),
              {qt(it.version)},
              {pluginPublisher(it.origin)},
              {tested, {}, tested}}};
@@ -56,16 +53,15 @@ Line pluginLine(const api::PluginPackage& it, int position) {
 
 PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), banner_(banner) {
-    filter_ = makeFilterLine(tr("Filter plugins"), tr("Filter plugins"), this);
+    filter_ = new FilterEdit(tr("Filter plugins"), this);
     filter_->setObjectName(u"pluginFilter"_s);
     QPushButton* add =
         makeButton(tr("Add from a file or Maven…"), "addPlugin", this, [this] { install({}); });
     table_ = new TableCard(
         u"plugins"_s, tr("Plugins"),
-        {{tr("Plugin")}, {tr("State")}, {tr("Version")}, {tr("Publisher")}, {tr("Tested with")}},
-        {220, 120, 100, 120, -190}, this);
+        {{tr("Plugin")}, {tr("State")}, {tr("Version")}, {tr("Publisher")}, {tr("Tested with")}}, this);
     buildDetail();
-    QVBoxLayout* column = beginTab(this, lineOf({filter_}, {add}));
+    QVBoxLayout* column = beginTab(this, filterBar(filter_, {}, {add}));
     column->addWidget(table_, 1);
     column->addWidget(detail_);
     connect(filter_, &QLineEdit::textChanged, this, &PluginsTab::showPackages);
@@ -76,24 +72,19 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     });
     poller_ = new Poller(cluster, *this, []() -> api::Command { return api::ListPluginPackages{}; });
     poller_->pollWhileStopped();
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* listed = response.get_if<api::PluginPackagesResponse>()) packages_ = listed->packages;
-        showPackages();
-    });
-    connect(poller_, &Poller::failed, this, &PluginsTab::showPackages);
+    poller_->bind(&api::PluginPackagesResponse::packages, packages_, [this] { showPackages(); });
     showPackages();
 }
 
 void PluginsTab::buildDetail() {
-    detail_ = new Card(tr("Plugin"), this);
+    detail_ = new DetailPane(this);
     remove_ = makeButton(tr("Remove…"), "removePlugin", this, [this] { confirmRemove(); });
-    install_ = makeButton(tr("Install…"), "installPlugin", this, [this] { install(selected()); });
-    style::setKind(install_, "primary"_L1);
+    install_ = makePrimaryButton(tr("Install…"), "installPlugin", this, [this] { install(selected()); });
     create_ = makeButton(tr("Use this plugin…"), "usePlugin", this, [this] {
         const std::vector<std::string> classes = selected().connector_classes;
         if (!classes.empty()) ConnectorEditor::start(cluster_, this, classes.front());
     });
-    for (QPushButton* button : {remove_, install_, create_}) detail_->header()->addWidget(button);
+    detail_->addActions({remove_, install_, create_});
     detail_->body()->addWidget(summary_ = makePlainLabel("pluginSummary", style::Tone::normal, this));
     detail_->body()->addWidget(facts_ = makePlainLabel("pluginFacts", style::Tone::muted, this));
 }
@@ -109,12 +100,9 @@ void PluginsTab::showPackages() {
         if (qt(it.name + ' ' + it.title + ' ' + it.summary).contains(filter_->text(), Qt::CaseInsensitive))
             lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
     table_->set(std::move(lines));
-    table_->empty().set(u"plug"_s,
-                        !poller_->failure().isEmpty() ? tr("Could not load the plugins")
-                        : packages_.empty()           ? tr("Loading…")
-                                                      : tr("No plugin matches the filter"),
-                        poller_->failure(), {});
-    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    if (!showPending(table_->empty(), *poller_, tr("Could not load the plugins")))
+        table_->empty().offer(u"search"_s, tr("No plugin matches the filter"));
+    table_->ensureSelection();
     showSelected();
 }
 
@@ -122,8 +110,7 @@ void PluginsTab::showSelected() {
     const api::PluginPackage it = selected();
     const bool installed = it.state == api::PluginPackage::State::installed;
     detail_->setVisible(!it.name.empty());
-    detail_->setTitle(qt(it.title));
-    detail_->setSubtitle(qt(it.name));
+    detail_->setHeading(qt(it.title), qt(it.name));
     setOptionalText(summary_, qt(it.summary));
     QStringList facts, classes;
     for (const std::string& name : it.connector_classes) classes << simpleClassName(name);

@@ -3,11 +3,7 @@
 // thread.
 
 #include "features/kafka_connect/api/worker_commands.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/table_card.h"
-
-#include <QLineEdit>
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
 
@@ -32,7 +28,7 @@ private:
     Poller* poller_;
     QLineEdit* filter_;
     TableCard* table_;
-    Card* detail_;
+    DetailPane* detail_;
     QLabel *summary_, *facts_;
     QPushButton *install_, *remove_, *create_;
 };

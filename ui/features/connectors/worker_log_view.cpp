@@ -1,26 +1,19 @@
 #include "ui/features/connectors/worker_log_view.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
-#include "ui/features/connectors/tab_parts.h"
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 WorkerLogView::WorkerLogView(ClusterContext& cluster, QWidget* parent) : QWidget(parent) {
-    filter_ = makeFilterLine(tr("Filter the log"), tr("Filter the log"), this);
+    filter_ = new FilterEdit(tr("Filter the log"), this);
     onlyProblems_ = new QCheckBox(tr("Only warnings and errors"), this);
     text_ = new LogTextView(tr("Worker log"), this);
-    beginTab(this, lineOf({filter_, onlyProblems_}, {}))->addWidget(text_, 1);
+    beginTab(this, filterBar(filter_, {onlyProblems_}))->addWidget(text_, 1);
     poller_ = new Poller(cluster, *this, [this]() -> api::Command { return query_; });
     poller_->pollWhileStopped();
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* log = response.get_if<api::WorkerLogResponse>()) events_ = log->events;
-        showEvents();
-    });
-    connect(poller_, &Poller::failed, this, &WorkerLogView::showEvents);
+    poller_->bind(&api::WorkerLogResponse::events, events_, [this] { showEvents(); });
     const auto refilter = [this] {
         text_->clear();
         showEvents();
@@ -33,7 +26,6 @@ void WorkerLogView::setSource(const std::string& group, const std::string& conne
     if (group == query_.group && connector == query_.connector) return;
     query_.group = group;
     query_.connector = connector;
-    events_.clear();
     text_->clear();
     poller_->restart();
 }

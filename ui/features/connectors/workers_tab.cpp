@@ -1,10 +1,6 @@
 #include "ui/features/connectors/workers_tab.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/connectors/worker_log_view.h"
 #include "ui/features/migration/dialog_parts.h"
 
@@ -33,6 +29,7 @@ QString workerStateName(api::WorkerStatus::State state) {
 /// The key starts with the group's name and a slash.
 Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
     const api::WorkerStatus& it = group.workers[index];
+    const style::Colors& c = style::colors();
     const bool isDown =
         it.state == api::WorkerStatus::State::backing_off || it.state == api::WorkerStatus::State::az_down;
     return {qt(group.name) + u'/' + QString::number(index),
@@ -40,7 +37,11 @@ Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
               qt(group.connector_arn)},
              {qt(it.id), {}, qt(it.url)},
              {qt(it.az)},
-             {workerStateName(it.state), {}, qt(it.problem), isDown},
+             pillCell(workerStateName(it.state),
+                      isDown                                          ? c.bad
+                      : it.state == api::WorkerStatus::State::running ? c.ok
+                                                                      : c.info,
+                      qt(it.problem)),
              {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
              {format::percent(it.cpu_cores), it.cpu_cores},
              countCell(it.restarts),
@@ -73,7 +74,7 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
                             {u"CPU"_s, true},
                             {tr("Restarts"), true},
                             {u"PID"_s, true}},
-                           {-110, 150, 50, 110, 90, 70, 80, 80}, this);
+                           this);
     column->addWidget(table_, 2);
     auto* log = new WorkerLogView(cluster, this);
     column->addWidget(log, 3);
@@ -104,7 +105,7 @@ void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
         }
     }
     table_->set(std::move(lines));
-    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    table_->ensureSelection();
     problems.removeAll(QString());
     problems.removeDuplicates();
     setOptionalText(problems_, problems.mid(0, 3).join(u'\n'));

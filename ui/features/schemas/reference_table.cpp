@@ -1,16 +1,11 @@
 #include "ui/features/schemas/reference_table.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
-#include <QPushButton>
 #include <QSignalBlocker>
 #include <QTableWidget>
 #include <QTableWidgetItem>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -36,8 +31,7 @@ ReferenceTable::ReferenceTable(QWidget* parent) : QWidget(parent), table_(new QT
         emit changed();
     });
     for (QPushButton* button : {add, remove}) style::setKind(button, "link"_L1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(lineOf({add}, {remove}));
     column->addWidget(table_);
     connect(table_, &QTableWidget::itemChanged, this, &ReferenceTable::changed);

@@ -4,19 +4,10 @@
 #include "serde/schema/framing.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/schemas/schema_text.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QModelIndex>
-#include <QPushButton>
 #include <QStringList>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -25,27 +16,18 @@ using namespace Qt::StringLiterals;
 SchemaTopicsTab::SchemaTopicsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster),
       table_(new TableCard(u"schemaTopics"_s, tr("Topics"),
-                           {{tr("Topic")}, {tr("Naming strategy")}, {tr("In records")}}, {-120, 170, 90},
-                           this)),
-      status_(new QLabel(this)),
+                           {{tr("Topic")}, {tr("Naming strategy")}, {tr("In records")}}, this)),
+      status_(makeNote({}, this, style::Text::caption)),
       scanButton_(
           makeButton({}, "scanSchemaTopics", this, [this] { pending_.empty() ? startScan() : stopScan(); })) {
-    status_->setWordWrap(true);
-    style::styleLabel(status_, style::Text::caption, style::Tone::muted);
     table_->empty().set(
         u"topics"_s, tr("No topics found"),
         tr("A topic is listed if its name matches the subject, or if its newest records use the schema."),
         {});
-    auto* row = new QHBoxLayout;
-    row->addWidget(status_, 1);
-    row->addWidget(scanButton_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->addLayout(row);
-    column->addWidget(table_, 1);
-    connect(&table_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        cluster_.go(u"topic"_s, {index.data(LinesModel::keyRole).toString()});
-    });
+    QHBoxLayout* row = lineOf({status_}, {scanButton_});
+    row->setStretch(0, 1);
+    beginTab(this, row)->addWidget(table_, 1);
+    table_->onActivated([this](const QString& topic) { cluster_.go(u"topic"_s, {topic}); });
 }
 
 void SchemaTopicsTab::setVersions(const std::vector<api::SchemaVersion>& versions) {

@@ -1,16 +1,5 @@
 #include "ui/features/schemas/schemas_page.h"
 
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/copy_field.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/schemas/infer_dialog.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_editor.h"
@@ -19,15 +8,9 @@
 #include "ui/features/schemas/subject_view.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QKeySequence>
-#include <QLineEdit>
-#include <QPushButton>
 #include <QScopedValueRollback>
-#include <QShortcut>
-#include <QSplitter>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -65,31 +48,24 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
 }
 
 QVBoxLayout* SchemasPage::buildHeader() {
-    filter_ = makeFilterLine(tr("Filter subjects"), tr("Filter subjects"), this);
+    filter_ = new FilterEdit(tr("Filter subjects"), this);
     filter_->setObjectName(u"subjectFilter"_s);
     showDeleted_ = new QCheckBox(tr("Show deleted"), this);
     showDeleted_->setObjectName(u"showDeletedSchemas"_s);
     infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
                         [this] { openInferDialog(cluster_, window()); });
-    register_ = makeButton(tr("Register schema…"), "registerSchema", this,
-                           [this] { SchemaEditor::start(cluster_, window(), {}); });
-    style::setKind(register_, "primary"_L1);
-    QVBoxLayout* column = beginPage(this, tr("Schemas"), {filter_, showDeleted_}, {infer_, register_});
-
-    enabled_ = new QCheckBox(tr("Enable Schema Registry"), this);
-    enabled_->setObjectName(u"enableSchemaRegistry"_s);
-    enabled_->setToolTip(tr("The schemas are kept while the registry is off"));
-    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
-        enabled_->setChecked(!on); // It follows the cluster's state.
-        submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_);
-    });
-    url_ = new CopyField(u"schema.registry.url"_s, CopyField::Lines::one, this);
-    url_->setObjectName(u"schemaRegistryUrl"_s);
+    register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
+                                  [this] { SchemaEditor::start(cluster_, window(), {}); });
+    switch_ = new FeatureSwitch(tr("Enable Schema Registry"), "enableSchemaRegistry",
+                                u"schema.registry.url"_s, this);
+    switch_->toggle()->setToolTip(tr("The schemas are kept while the registry is off"));
+    switch_->toggle()->setVisible(!cluster_.isExternal());
+    connect(switch_, &FeatureSwitch::requested, this,
+            [this](bool on) { submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_); });
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"globalSchemaSettings"_s);
-    QHBoxLayout* row = lineOf({enabled_, url_}, {settings_});
-    row->setStretchFactor(url_, 1);
-    column->addLayout(row);
+    QVBoxLayout* column = beginPage(this, tr("Schemas"), {switch_}, {register_});
+    column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(problemBanner_ = new Banner(this));
     problemBanner_->setObjectName(u"schemaRegistryProblem"_s);
@@ -100,24 +76,16 @@ void SchemasPage::buildBody(QVBoxLayout* column) {
     column->addWidget(stack_ = new QStackedWidget(this), 1);
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
-    connect(empty_, &EmptyState::triggered, this, [this] { emptyAction_(); });
-    auto* splitter = new QSplitter(this);
-    table_ =
-        new TableCard(u"subjects"_s, tr("Subjects"), {{tr("Subject")}, {tr("Format")}, {tr("Version"), true}},
-                      {-130, 104, 70}, splitter);
-    table_->empty().set(u"search"_s, tr("No subject matches the filter"), {}, {});
-    view_ = new SubjectView(cluster_, splitter);
-    splitter->setChildrenCollapsible(false);
-    splitter->setSizes({2000, 3000});
+    table_ = new TableCard(u"subjects"_s, tr("Subjects"),
+                           {{tr("Subject")}, {tr("Format")}, {tr("Version"), true}}, this);
+    table_->setFilter(filter_);
+    view_ = new SubjectView(cluster_, this);
     stack_->addWidget(card);
-    stack_->addWidget(splitter);
-    connect(filter_, &QLineEdit::textChanged, table_, &TableCard::filter);
+    stack_->addWidget(makeSplitter(Qt::Horizontal, table_, 2, view_, 3));
     connect(table_, &TableCard::selectionChanged, this, [this] {
         if (!table_->key().isEmpty() && table_->key() != view_->subject()) choose(table_->key());
     });
-    auto* remove = new QShortcut(QKeySequence::Delete, &table_->table());
-    remove->setContext(Qt::WidgetShortcut);
-    connect(remove, &QShortcut::activated, view_->findChild<QPushButton*>(u"deleteSchema"_s),
+    connect(&table_->table(), &DataTable::deleteRequested, view_->findChild<QPushButton*>(u"deleteSchema"_s),
             &QPushButton::click);
 }
 
@@ -128,12 +96,6 @@ void SchemasPage::open(const QStringList& path) {
     view_->open(subject, path.value(1).toInt());
     table_->select(subject);
     poller_->poll();
-}
-
-bool SchemasPage::find() {
-    filter_->setFocus();
-    filter_->selectAll();
-    return true;
 }
 
 void SchemasPage::choose(const QString& subject, int version) {
@@ -184,52 +146,37 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
 void SchemasPage::refresh() {
     const QString unreadable = schemaReadDisabledReason(cluster_);
     const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
-    enabled_->setVisible(!cluster_.isExternal());
-    enabled_->setChecked(cluster_.layout().schema_registry);
-    if (url_->text() != qt(registry_.url)) url_->setText(qt(registry_.url));
-    url_->setVisible(!registry_.url.empty());
+    switch_->setState(cluster_.layout().schema_registry, qt(registry_.url));
+    enableUnless(infer_, unreadable);
+    filter_->setEnabled(hasSubjects);
     settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
     showDeleted_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
-    enableUnless(infer_, unreadable);
     enableUnless(register_, schemaWriteDisabledReason(cluster_));
-    const QString problem =
-        registry_.problem.empty() && hasSubjects ? poller_->failure() : qt(registry_.problem);
-    if (std::exchange(shownProblem_, problem) != problem)
-        problemBanner_->showMessage(Banner::Kind::warning, problem);
-    if (problem.isEmpty()) problemBanner_->hide();
+    problemBanner_->setProblem(registry_.problem.empty() && hasSubjects ? poller_->failure()
+                                                                        : qt(registry_.problem));
     stack_->setCurrentIndex(hasSubjects ? 1 : 0);
     if (!hasSubjects) refreshEmptyState();
 }
 
 void SchemasPage::refreshEmptyState() {
-    const auto offer = [this](const QString& title, const QString& message, const QString& action,
-                              std::function<void()> run) {
-        empty_->set(u"document"_s, title, message, action);
-        emptyAction_ = std::move(run);
-    };
+    const QString icon = u"document"_s;
     const QString unreadable = schemaReadDisabledReason(cluster_);
     if (!cluster_.isExternal() && !cluster_.layout().schema_registry)
-        offer(tr("Schema Registry is off"),
-              tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "
-                 "serializers."),
-              tr("Enable Schema Registry"), [this] { enabled_->click(); });
+        switch_->showOff(
+            *empty_, icon, tr("Schema Registry is off"),
+            tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "
+               "serializers."));
     else if (!cluster_.isRunning())
-        offer(tr("No schemas to show"), unreadable,
-              cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString(),
-              [this] { cluster_.run(u"cluster.start"_s); });
+        showUnavailable(*empty_, cluster_, icon, tr("No schemas to show"), unreadable);
     else if (cluster_.isExternal() && !unreadable.isEmpty())
-        offer(tr("No schemas to show"), unreadable, tr("Edit connection…"),
-              [this] { cluster_.run(u"context.edit"_s); });
-    else if (!poller_->failure().isEmpty())
-        offer(tr("Could not load the schemas"), poller_->failure(), tr("Retry"),
-              [this] { poller_->restart(); });
-    else if (!poller_->hasResponse())
-        offer(tr("Loading…"), {}, {}, [] {});
-    else
-        offer(tr("No schemas"),
-              tr("Serializers register their schemas when they first produce. You can also write one, or "
-                 "infer it from JSON records."),
-              cluster_.isReadOnly() ? QString() : tr("Register schema…"), [this] { register_->click(); });
+        empty_->offer(icon, tr("No schemas to show"), unreadable, tr("Edit connection…"),
+                      [this] { cluster_.run(u"context.edit"_s); });
+    else if (!showPending(*empty_, *poller_, tr("Could not load the schemas")))
+        empty_->offer(
+            icon, tr("No schemas"),
+            tr("Serializers register their schemas when they first produce. You can also write one, or "
+               "infer it from JSON records."),
+            cluster_.isReadOnly() ? QString() : tr("Register schema…"), [this] { register_->click(); });
 }
 
 } // namespace ui

@@ -4,30 +4,20 @@
 
 #include "api/commands/schema_commands.h"
 #include "api/rows/schema_registry_row.h"
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 
 #include <QString>
 #include <QStringList>
-#include <QTimer>
-#include <QWidget>
 #include <functional>
 
 class QCheckBox;
-class QLineEdit;
-class QPushButton;
 class QStackedWidget;
-class QVBoxLayout;
 
 namespace ui {
 
-class Banner;
-class CopyField;
-class EmptyState;
-class Poller;
 class SchemaSettingsButton;
 class SubjectView;
-class TableCard;
 
 class SchemasPage : public Page {
     Q_OBJECT
@@ -35,7 +25,6 @@ public:
     explicit SchemasPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void open(const QStringList& path) override;
-    bool find() override;
 
 private:
     QVBoxLayout* buildHeader();
@@ -57,15 +46,12 @@ private:
     QCheckBox* showDeleted_ = nullptr;
     QPushButton* infer_ = nullptr;
     QPushButton* register_ = nullptr;
-    QCheckBox* enabled_ = nullptr;
-    CopyField* url_ = nullptr;
+    FeatureSwitch* switch_ = nullptr;
     SchemaSettingsButton* settings_ = nullptr;
     Banner* banner_ = nullptr;
     Banner* problemBanner_ = nullptr;
-    QString shownProblem_;
     QStackedWidget* stack_ = nullptr;
     EmptyState* empty_ = nullptr;
-    std::function<void()> emptyAction_;
     TableCard* table_ = nullptr;
     SubjectView* view_ = nullptr;
 };

@@ -3,16 +3,6 @@
 #include "serde/schema/definition.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/choice.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/schemas/schema_code_edit.h"
 #include "ui/features/schemas/schema_editor.h"
 #include "ui/features/schemas/schema_settings_button.h"
@@ -22,16 +12,10 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QGuiApplication>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QMenu>
 #include <QModelIndex>
-#include <QPushButton>
 #include <QRegularExpression>
 #include <QStringList>
-#include <QTabWidget>
 #include <QTextCursor>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -45,12 +29,9 @@ enum SubjectTab { schema_tab, compare_tab, references_tab };
 SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
     : QStackedWidget(parent), cluster_(cluster) {
     addWidget(placeholder_ = new EmptyState(this));
-    auto* content = new QWidget(this);
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(6, 0, 0, 0);
-    buildHeader(column);
-    buildTabs(column);
-    addWidget(content);
+    addWidget(pane_ = new DetailPane(this));
+    buildHeader();
+    buildTabs();
     connect(tabs_, &QTabWidget::currentChanged, this, &SubjectView::showTab);
     connect(baseVersion_, &QComboBox::activated, this, &SubjectView::showTab);
     connect(version_, &QComboBox::activated, this, [this] { emit versionChosen(version_->number()); });
@@ -61,19 +42,14 @@ SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
     });
 }
 
-void SubjectView::buildHeader(QVBoxLayout* column) {
-    title_ = new ElidedLabel(Qt::ElideMiddle, this);
-    style::styleLabel(title_, style::Text::title);
+void SubjectView::buildHeader() {
     QPushButton* edit = makeButton(tr("New version…"), "newSchemaVersion", this, [this] {
         if (const auto* shown = chosen(version_))
             SchemaEditor::start(cluster_, window(), {subject_.toStdString(), shown->definition},
                                 readOnlyReason(cluster_));
     });
-    QPushButton* deleteButton = makeButton(tr("Delete"), "deleteSchema", this, {});
-    auto* menu = new QMenu(deleteButton);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillDeleteMenu(menu); });
-    connect(deleteButton, &QPushButton::clicked, menu,
-            [=] { menu->popup(deleteButton->mapToGlobal(deleteButton->rect().bottomLeft())); });
+    auto* deleteButton =
+        new MenuButton(tr("Delete"), "deleteSchema", this, [this](QMenu& menu) { fillDeleteMenu(menu); });
     const auto refresh = [this, deleteButton] {
         enableUnless(deleteButton, schemaWriteDisabledReason(cluster_));
     };
@@ -83,31 +59,25 @@ void SubjectView::buildHeader(QVBoxLayout* column) {
     version_->setObjectName(u"schemaVersion"_s);
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"subjectSettings"_s);
-    column->addLayout(lineOf({title_}, {edit, deleteButton}));
-    column->addLayout(lineOf({version_}, {settings_}));
-    column->addWidget(banner_ = new Banner(this));
+    pane_->addActions({edit, deleteButton});
+    pane_->body()->addLayout(lineOf({version_}, {settings_}));
+    pane_->body()->addWidget(banner_ = new Banner(this));
 }
 
-void SubjectView::buildTabs(QVBoxLayout* column) {
-    column->addWidget(tabs_ = new QTabWidget(this), 1);
-    tabs_->setObjectName(u"subjectTabs"_s);
-    tabs_->setDocumentMode(true);
+void SubjectView::buildTabs() {
+    pane_->body()->addWidget(tabs_ = makeTabs("subjectTabs", this), 1);
     const auto addTab = [this](const QString& title, QHBoxLayout* tools, QWidget* body) {
         auto* tab = new QWidget(tabs_);
-        auto* rows = new QVBoxLayout(tab);
-        rows->setContentsMargins(0, 8, 0, 0);
-        rows->addLayout(tools);
-        rows->addWidget(body, 1);
+        beginTab(tab, tools)->addWidget(body, 1);
         tabs_->addTab(tab, title);
     };
     identity_ = new ElidedLabel(Qt::ElideRight, this);
-    QPushButton* copy = makeButton(tr("Copy"), "copySchema", this,
-                                   [this] { QGuiApplication::clipboard()->setText(code_->code()); });
-    QPushButton* save = makeButton(tr("Save as file…"), "saveSchema", this, [this] {
+    QPushButton* copy = makeLinkButton(tr("Copy"), "copySchema", this,
+                                       [this] { QGuiApplication::clipboard()->setText(code_->code()); });
+    QPushButton* save = makeLinkButton(tr("Save as file…"), "saveSchema", this, [this] {
         if (const auto* shown = chosen(version_))
             saveAs(this, subject_ + schemaFileSuffix(shown->definition.type), code_->code().toUtf8());
     });
-    for (QPushButton* button : {copy, save}) style::setKind(button, "link"_L1);
     code_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Schema"), this);
     code_->setObjectName(u"schemaText"_s);
     addTab(tr("Schema"), lineOf({identity_}, {copy, save}), code_);
@@ -121,9 +91,9 @@ void SubjectView::buildTabs(QVBoxLayout* column) {
 
     auto* hint = new QLabel(tr("Double-click a row to open that version."), this);
     for (QLabel* label : {identity_, diffSummary_, hint}) style::setTone(label, style::Tone::muted);
-    references_ = new TableCard(u"schemaReferences"_s, tr("References"),
-                                {{tr("Relation")}, {tr("Subject")}, {tr("Version"), true}, {tr("Name")}},
-                                {120, -110, 60, 110}, this);
+    references_ =
+        new TableCard(u"schemaReferences"_s, tr("References"),
+                      {{tr("Relation")}, {tr("Subject")}, {tr("Version"), true}, {tr("Name")}}, this);
     addTab(tr("References"), lineOf({hint}, {}), references_);
     tabs_->addTab(topics_ = new SchemaTopicsTab(cluster_, this), tr("Topics"));
 }
@@ -137,7 +107,7 @@ void SubjectView::open(const QString& subject, int version) {
     }
     subject_ = subject;
     wantedVersion_ = version;
-    title_->setText(subject);
+    pane_->setHeading(subject);
     showVersions();
     if (versions_.empty()) reload();
 }
@@ -240,18 +210,17 @@ void SubjectView::loadReferences(const api::SchemaVersion& shown) {
                              onResponse);
 }
 
-void SubjectView::fillDeleteMenu(QMenu* menu) {
-    menu->clear();
+void SubjectView::fillDeleteMenu(QMenu& menu) {
     const api::SchemaVersion* shown = chosen(version_);
     if (!shown) return;
     const auto add = [&](const QString& text, std::optional<std::int32_t> version, bool permanent) {
         const api::DeleteSchema command{subject_.toStdString(), version, permanent};
         if (permanent || !usesGlue(cluster_))
-            menu->addAction(text, this, [this, command] { remove(command); });
+            menu.addAction(text, this, [this, command] { remove(command); });
     };
     if (!shown->deleted) add(tr("Soft-delete version %1…").arg(shown->version), shown->version, false);
     add(tr("Permanently delete version %1…").arg(shown->version), shown->version, true);
-    menu->addSeparator();
+    menu.addSeparator();
     if (!std::ranges::all_of(versions_, &api::SchemaVersion::deleted))
         add(tr("Soft-delete the subject…"), {}, false);
     add(tr("Permanently delete the subject…"), {}, true);

@@ -3,28 +3,18 @@
 // UI thread.
 
 #include "api/commands/schema_commands.h"
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/latest_request.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/schemas/registry_access.h"
 
 #include <QStackedWidget>
 #include <QString>
-#include <QWidget>
-
-class QLabel;
-class QMenu;
-class QTabWidget;
-class QVBoxLayout;
 
 namespace ui {
 
-class Banner;
-class Choice;
-class EmptyState;
 class SchemaCodeEdit;
 class SchemaSettingsButton;
 class SchemaTopicsTab;
-class TableCard;
 
 class SubjectView : public QStackedWidget {
     Q_OBJECT
@@ -43,15 +33,15 @@ signals:
     void registryChanged();
 
 private:
-    void buildHeader(QVBoxLayout* column);
-    void buildTabs(QVBoxLayout* column);
+    void buildHeader();
+    void buildTabs();
     /// Returns null if `choice` is empty.
     const api::SchemaVersion* chosen(const Choice* choice) const;
     void showVersions();
     void showTab();
     void showDiff(const api::SchemaVersion& shown);
     void loadReferences(const api::SchemaVersion& shown);
-    void fillDeleteMenu(QMenu* menu);
+    void fillDeleteMenu(QMenu& menu);
     void remove(const api::DeleteSchema& command);
 
     ClusterContext& cluster_;
@@ -61,7 +51,7 @@ private:
     std::vector<api::SchemaVersion> versions_;
     LatestRequest versionsRequest_, referrersRequest_;
     EmptyState* placeholder_ = nullptr;
-    QLabel* title_ = nullptr;
+    DetailPane* pane_ = nullptr;
     QLabel* identity_ = nullptr;
     Banner* banner_ = nullptr;
     Choice* version_ = nullptr;

@@ -2,11 +2,12 @@
 
 #include "features/sql/api/sql_script.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/menu_button.h"
+#include "ui/core/widgets/status_pill.h"
 #include "ui/features/sql/sql_statements.h"
 
 #include <QHeaderView>
@@ -52,9 +53,8 @@ SqlCatalogTree::SqlCatalogTree(ClusterContext& cluster, QWidget* parent)
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(0, QHeaderView::Stretch);
     header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(this, &QWidget::customContextMenuRequested, this,
-            [this](const QPoint& at) { showMenu(viewport()->mapToGlobal(at)); });
+    setItemDelegate(new PillDelegate(this));
+    setContextMenu(this, [this](QMenu& menu) { fillMenu(&menu); });
     const auto diagnose = [this](const QTreeWidgetItem* item) {
         if (const QStringList path = sqlItemPath(item); path.value(0) == "query"_L1)
             emit querySelected(path[1]);
@@ -131,7 +131,9 @@ void SqlCatalogTree::addQuery(QTreeWidgetItem* group, const api::SqlQuery& query
         addSqlItem(group, qt(query.id), query.state == "RUNNING" ? QString() : qt(query.state),
                    qt(query.state + '\n' + query.statement));
     item->setData(0, Qt::UserRole, QStringList{u"query"_s, qt(query.id)});
-    item->setForeground(1, query.state == "PAUSED" ? style::colors().warning.text : style::colors().bad.text);
+    if (query.state != "RUNNING")
+        item->setData(1, pillRole,
+                      pillValue(query.state == "PAUSED" ? style::colors().neutral : style::colors().bad));
 }
 
 void SqlCatalogTree::setFilter(const QString& text) {
@@ -150,18 +152,15 @@ void SqlCatalogTree::select(const QStringList& path) {
     }
 }
 
-void SqlCatalogTree::showMenu(const QPoint& globalPos) {
+void SqlCatalogTree::fillMenu(QMenu* menu) {
     QStringList path = sqlItemPath(currentItem());
     if (path.isEmpty() && currentItem()) path = sqlItemPath(currentItem()->parent());
-    auto* menu = new QMenu(this);
-    menu->setToolTipsVisible(true);
     for (const api::SqlSource& source : catalog_.sources)
         if (path == QStringList{u"source"_s, qt(source.name)}) addSourceActions(menu, source);
     for (const api::SqlQuery& query : catalog_.queries)
         if (path == QStringList{u"query"_s, qt(query.id)}) addQueryActions(menu, query);
     menu->addSeparator();
     menu->addAction(tr("Query a topic with SQL…"), this, [this] { cluster_.run(u"sql.topic"_s); });
-    popUp(menu, globalPos);
 }
 
 void SqlCatalogTree::editAndRun(const QString& statement) {

@@ -20,7 +20,7 @@ public:
     /// Selects {"source", name} or {"query", ID}, now or with the next catalog.
     void select(const QStringList& path);
     /// Shows the actions for the current item.
-    void showMenu(const QPoint& globalPos);
+    void fillMenu(QMenu* menu);
 
 signals:
     /// The user has confirmed the script if it needs that.

@@ -1,16 +1,9 @@
 #include "ui/features/sql/sql_output.h"
 
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/sql/sql_chart.h"
 #include "ui/features/sql/sql_statements.h"
 
-#include <QMenu>
 #include <QScrollBar>
 #include <QTime>
 
@@ -58,22 +51,17 @@ SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent
 }
 
 QLayout* SqlOutput::buildFooter() {
-    status_ = new ElidedLabel(this);
-    style::styleLabel(status_, style::Text::body, style::Tone::muted);
+    status_ = makeSummary(this);
     pause_ = makeButton({}, "sqlPause", this, [this] {
         runner_.rows().setPaused(!runner_.rows().isPaused());
         refresh();
     });
-    export_ = makeButton(tr("Export"), "sqlExport", this, [this] {
-        auto* menu = new QMenu(export_);
-        menu->addAction(u"CSV…"_s, this, [this] { saveAs(this, u"result.csv"_s, model_->csv(), true); });
-        menu->addAction(u"JSON Lines…"_s, this,
-                        [this] { saveAs(this, u"result.jsonl"_s, model_->jsonLines(), true); });
-        popUp(menu, export_->mapToGlobal(export_->rect().bottomLeft()));
+    export_ = new MenuButton(tr("Export"), "sqlExport", this, [this](QMenu& menu) {
+        menu.addAction(u"CSV…"_s, this, [this] { saveAs(this, u"result.csv"_s, model_->csv(), true); });
+        menu.addAction(u"JSON Lines…"_s, this,
+                       [this] { saveAs(this, u"result.jsonl"_s, model_->jsonLines(), true); });
     });
-    QHBoxLayout* row = lineOf({status_}, {pause_, export_});
-    row->setStretch(0, 1);
-    return row;
+    return lineOf({status_}, {pause_, export_});
 }
 
 Poller* SqlOutput::pollDiagnostics(SqlDiagnosticsView* view, const QString& id) {

@@ -5,12 +5,6 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/copy_field.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/sql/sql_flow.h"
 #include "ui/features/sql/sql_servers_view.h"
 #include "ui/features/sql/sql_workspace.h"
@@ -101,26 +95,20 @@ SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), clust
     tabs_ = new QTabBar(this);
     tabs_->addTab(tr("Editor"));
     tabs_->addTab(tr("Servers"));
-    enabled_ = new QCheckBox(tr("Enable SQL"), this);
-    enabled_->setObjectName(u"enableSql"_s);
-    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
-        enabled_->setChecked(!on); // It follows the cluster's state.
-        submitOrShowError(cluster_, api::EnableSql{on ? 1 : 0}, banner_);
-    });
-    url_ = new CopyField(tr("REST API URL"), CopyField::Lines::one, this);
-    url_->setMinimumWidth(QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(u'0') * 32);
-    QVBoxLayout* column = beginPage(this, u"SQL"_s, {tabs_}, {enabled_, url_});
+    switch_ = new FeatureSwitch(tr("Enable SQL"), "enableSql", tr("REST API URL"), this);
+    connect(switch_, &FeatureSwitch::requested, this,
+            [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableSql{0}, banner_); });
+    QVBoxLayout* column = beginPage(this, u"SQL"_s, {switch_}, {tabs_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(progress_ = new QProgressBar(this));
     progress_->setObjectName(u"sqlProgress"_s);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Installation progress"));
-    column->addWidget(state_ = new EmptyState(this), 1);
+    auto* card = new Card(this);
+    card->body()->addWidget(state_ = new EmptyState(card));
+    column->addWidget(card, 1);
     column->addWidget(workspace_ = new SqlWorkspace(cluster, this), 1);
     column->addWidget(servers_ = new SqlServersView(cluster, *banner_, this), 2);
-    connect(state_, &EmptyState::triggered, this, [this] {
-        if (const auto step = nextStep_) step();
-    });
     connect(tabs_, &QTabBar::currentChanged, this, &SqlPage::refresh);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SqlPage::refresh);
     refresh();
@@ -137,70 +125,58 @@ void SqlPage::open(const QStringList& path) {
     });
 }
 
-bool SqlPage::find() {
-    if (workspace_->isVisible()) workspace_->focusFilter();
-    return workspace_->isVisible();
-}
-
 void SqlPage::refresh() {
     const SqlState state = cluster_.isRunning() ? row().state : SqlState::off;
     const bool running = state == SqlState::running;
     const bool hasServers = row().managed && (running || state == SqlState::starting);
     const bool showsServers =
         hasServers ? tabs_->currentIndex() == 1 : row().managed && state == SqlState::failed;
-    if (qt(row().url) != url_->text()) url_->setText(qt(row().url));
-    url_->setVisible(running);
     tabs_->setVisible(hasServers);
-    enabled_->setChecked(row().servers > 0 || !row().managed);
-    enableUnless(enabled_,
+    switch_->setState(row().servers > 0 || !row().managed, running ? qt(row().url) : QString());
+    enableUnless(switch_->toggle(),
                  row().managed ? readOnlyReason(cluster_) : tr("This connection uses its own ksqlDB server."),
                  tr("Streams, tables and queries are kept while SQL is off"));
     progress_->setVisible(row().state == SqlState::installing);
     progress_->setValue(qRound(row().install_fraction * 100));
     if (!running) explainState();
-    state_->setVisible(!running);
+    state_->parentWidget()->setVisible(!running);
     servers_->setVisible(showsServers);
     workspace_->setVisible(running && !showsServers);
     setFocusProxy(workspace_->isHidden() ? nullptr : workspace_);
 }
 
-void SqlPage::offer(const QString& title, const QString& message, const QString& action,
-                    std::function<void()> run) {
-    state_->set(u"sql"_s, title, message.left(600), action);
-    nextStep_ = std::move(run);
-}
-
 void SqlPage::explainState() {
+    const QString icon = u"sql"_s, problem = qt(row().problem).left(600);
     const auto editConnection = [this] { cluster_.run(u"context.edit"_s); };
     if (row().state == SqlState::installing)
-        return offer(tr("Installing SQL…"), qt(row().install_step), tr("Cancel"), [this] {
+        return state_->offer(icon, tr("Installing SQL…"), qt(row().install_step), tr("Cancel"), [this] {
             installCancelled_ = true;
             cluster_.bridge().submit(api::CancelSqlInstall{});
         });
-    if (!cluster_.isRunning())
-        return offer(tr("SQL is unavailable"), notRunningReason(cluster_),
-                     cluster_.isActive() || cluster_.isExternal() ? QString() : tr("Start cluster"),
-                     [this] { cluster_.run(u"cluster.start"_s); });
-    if (row().state == SqlState::starting) return offer(tr("Waiting for the SQL server…"), qt(row().problem));
+    if (showUnavailable(*state_, cluster_, icon, tr("SQL is unavailable"), notRunningReason(cluster_)))
+        return;
+    if (row().state == SqlState::starting)
+        return state_->offer(icon, tr("Waiting for the SQL server…"), problem);
     if (!row().managed)
-        return offer(tr("SQL is unavailable"), qt(row().problem), tr("Edit connection…"), editConnection);
+        return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Edit connection…"), editConnection);
     if (cluster_.isReadOnly())
-        return offer(tr("SQL is off"),
-                     tr("A SQL server writes to the cluster, and this connection is read-only. You can name "
-                        "an existing ksqlDB server instead."),
-                     tr("Edit connection…"), editConnection);
+        return state_->offer(
+            icon, tr("SQL is off"),
+            tr("A SQL server writes to the cluster, and this connection is read-only. You can name "
+               "an existing ksqlDB server instead."),
+            tr("Edit connection…"), editConnection);
     if (row().state == SqlState::failed)
-        return offer(tr("SQL is unavailable"), qt(row().problem), tr("Try again"), [this] { enable(); });
+        return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Try again"), [this] { enable(); });
     QString about = tr("Filter, join and aggregate topics with SQL that is compatible with ksqlDB.");
     if (cluster_.isExternal())
         about +=
             u' ' + tr("The server runs on this computer, and creates its internal topics in the cluster.");
     if (row().download_bytes == 0 && row().state == SqlState::off)
-        return offer(tr("SQL is off"), about, tr("Enable SQL"), [this] { enable(); });
+        return switch_->showOff(*state_, icon, tr("SQL is off"), about);
     about += u"\n\n"_s + tr("Riparium downloads Kafka Streams and other open-source libraries (%1) into your "
                             "cache folder and verifies their checksums. It needs Java 17 or later.")
                              .arg(format::bytes(row().download_bytes));
-    offer(tr("SQL is not installed"), about, tr("Download and install"), [this] { install(); });
+    state_->offer(icon, tr("SQL is not installed"), about, tr("Download and install"), [this] { install(); });
 }
 
 void SqlPage::enable() {

@@ -4,6 +4,7 @@
 
 #include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/panes/service_settings.h"
 
@@ -13,9 +14,6 @@
 
 namespace ui {
 
-class Banner;
-class CopyField;
-class EmptyState;
 class SqlWorkspace;
 
 void addSqlPanes(PaneRegistry& registry);
@@ -27,24 +25,19 @@ public:
     SqlPage(ClusterContext& cluster, QWidget* parent);
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList&) const override { return {}; }
-    bool find() override;
 
 private:
     const api::SqlRow& row() const { return cluster_.bridge().cluster().features.get<api::SqlRow>(); }
     void refresh();
     /// Says why statements cannot run, and offers the next step.
     void explainState();
-    void offer(const QString& title, const QString& message, const QString& action = {},
-               std::function<void()> run = {});
     void enable();
     void install();
 
     ClusterContext& cluster_;
-    std::function<void()> nextStep_;
     bool installCancelled_ = false;
     QTabBar* tabs_;
-    QCheckBox* enabled_;
-    CopyField* url_;
+    FeatureSwitch* switch_;
     Banner* banner_;
     EmptyState* state_;
     QProgressBar* progress_;

@@ -5,7 +5,6 @@
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QScrollBar>
-#include <algorithm>
 
 namespace ui {
 
@@ -15,9 +14,8 @@ SqlResultTable::SqlResultTable(SqlResultModel& result, QWidget* parent)
     : DataTable({}, parent), result_(result) {
     setObjectName(u"sqlResult"_s);
     setAccessibleName(tr("Result"));
-    setUp(&result, {}, true);
+    setUp(&result, true);
     horizontalHeader()->setSectionsMovable(false);
-    horizontalHeader()->setResizeContentsPrecision(20);
     setContextMenuPolicy(Qt::ActionsContextMenu);
     addAction(tr("Copy"), this, &SqlResultTable::copySelection);
     connect(this, &DataTable::copyRequested, this, &SqlResultTable::copySelection);
@@ -35,25 +33,13 @@ SqlResultTable::SqlResultTable(SqlResultModel& result, QWidget* parent)
 void SqlResultTable::start(const std::vector<api::SqlColumn>& columns) {
     result_.start(columns);
     sortByColumn(0, Qt::AscendingOrder);
-    resizeColumnsToContents();
     follows_ = true;
 }
 
 void SqlResultTable::append(const std::vector<api::SqlResultRow>& rows) {
-    constexpr int measured_rows = 100;
     const std::int64_t before = result_.received();
     result_.append(rows);
     if (follows_ && before > 0) scrollToBottom();
-    if (before < measured_rows) widenColumns();
-    fit(0, SqlResultModel::rowLabel(result_.received(),
-                                    std::ranges::any_of(rows, &api::SqlResultRow::tombstone)));
-}
-
-void SqlResultTable::widenColumns() {
-    const int limit = 60 * fontMetrics().averageCharWidth();
-    for (int column = 1; column < result_.columnCount(); ++column)
-        setColumnWidth(column,
-                       std::max(columnWidth(column), std::min(limit, sizeHintForColumn(column) + 16)));
 }
 
 void SqlResultTable::copySelection() {

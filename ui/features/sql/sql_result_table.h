@@ -14,7 +14,6 @@ public:
     void append(const std::vector<api::SqlResultRow>& rows);
 
 private:
-    void widenColumns();
     void copySelection();
 
     SqlResultModel& result_;

@@ -4,14 +4,11 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/sql/sql_statements.h"
 
 #include <QFile>
 #include <QFileInfo>
-#include <QMenu>
 
 namespace ui {
 
@@ -25,8 +22,7 @@ SqlScriptPanel::SqlScriptPanel(ClusterContext& cluster, SqlRunner& runner,
         for (const auto& [key, row] : cluster_.bridge().topics()) topics.push_back(key.name);
         return api::complete_sql(script, offset, catalog, topics);
     };
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(buildToolbar());
     column->addWidget(editor_ = new SqlEditor(complete, this), 1);
     column->addWidget(banner_ = makePlainBanner(this));
@@ -52,8 +48,8 @@ SqlScriptPanel::~SqlScriptPanel() {
 }
 
 QLayout* SqlScriptPanel::buildToolbar() {
-    run_ = makeButton(tr("Run"), "sqlRun", this, [this] { confirmAndRun(editor_->currentStatements()); });
-    style::setKind(run_, "primary"_L1);
+    run_ =
+        makePrimaryButton(tr("Run"), "sqlRun", this, [this] { confirmAndRun(editor_->currentStatements()); });
     runAll_ = makeButton(tr("Run all"), "sqlRunAll", this,
                          [this] { confirmAndRun(api::split_sql(editor_->code().toStdString())); });
     stop_ = makeButton(tr("Stop"), "sqlStop", this, [this] {
@@ -67,21 +63,13 @@ QLayout* SqlScriptPanel::buildToolbar() {
     start_->setToolTip(tr("Where new queries start to read a stream (auto.offset.reset)"));
     connect(start_, &Choice::changed, this,
             [this] { runner_.setStartsAtEarliest(start_->currentData().toBool()); });
-    const auto menuButton = [this](const QString& text, const char* name,
-                                   void (SqlScriptPanel::*fill)(QMenu*)) {
-        QPushButton* button = makeButton(text, name, this, {});
-        connect(button, &QPushButton::clicked, this, [this, button, fill] {
-            auto* menu = new QMenu(button);
-            (this->*fill)(menu);
-            popUp(menu, button->mapToGlobal(button->rect().bottomLeft()));
-        });
-        return button;
-    };
-    QPushButton* recent = menuButton(tr("History"), "sqlHistory", &SqlScriptPanel::fillHistoryMenu);
+    auto* recent =
+        new MenuButton(tr("History"), "sqlHistory", this, [this](QMenu& menu) { fillHistoryMenu(&menu); });
     recent->setShortcut(Qt::CTRL | Qt::Key_H);
     recent->setToolTip(u"Ctrl+H"_s);
     return lineOf({run_, runAll_, stop_, start_},
-                  {recent, menuButton(tr("Script"), "sqlScript", &SqlScriptPanel::fillScriptMenu)});
+                  {recent, new MenuButton(tr("Script"), "sqlScript", this,
+                                          [this](QMenu& menu) { fillScriptMenu(&menu); })});
 }
 
 void SqlScriptPanel::refresh() {

@@ -2,9 +2,6 @@
 
 #include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/style/format.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QSpinBox>
@@ -37,7 +34,7 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
                             {tr("Memory"), true},
                             {tr("Restarts"), true},
                             {u"PID"_s, true}},
-                           {-190, 50, 110, 90, 80, 80}, this);
+                           this);
     table_->empty().set(u"sql"_s, tr("No server is running"), {}, {});
     column->addWidget(table_, 1);
     column->addWidget(log_ = new LogTextView(tr("Server log"), this), 2);
@@ -52,17 +49,22 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
 
 void SqlServersView::showServers(const api::ResponseBody& response) {
     if (const auto* listed = response.get_if<api::SqlServersResponse>()) servers_ = listed->servers;
+    const style::Colors& c = style::colors();
     std::vector<Line> lines;
     for (const api::SqlServerStatus& it : servers_)
         lines.push_back({QString::number(lines.size()),
                          {{qt(it.url)},
                           {qt(it.az)},
-                          {qt(it.state), {}, qt(it.problem), !it.problem.empty()},
+                          pillCell(qt(it.state),
+                                   !it.problem.empty()     ? c.bad
+                                   : it.state == "running" ? c.ok
+                                                           : c.info,
+                                   qt(it.problem)),
                           {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
                           countCell(it.restarts),
                           idCell(it.pid > 0 ? it.pid : -1)}});
     table_->set(std::move(lines));
-    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    table_->ensureSelection();
     showLog();
 }
 

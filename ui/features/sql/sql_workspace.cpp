@@ -2,9 +2,6 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/sql/sql_catalog_tree.h"
 #include "ui/features/sql/sql_output.h"
@@ -19,14 +16,11 @@ using namespace Qt::StringLiterals;
 SqlWorkspace::SqlWorkspace(ClusterContext& cluster, QWidget* parent) : QSplitter(parent), cluster_(cluster) {
     auto* runner = new SqlRunner(cluster, this);
     addWidget(buildCatalog());
-    auto* right = new QSplitter(Qt::Vertical, this);
-    right->addWidget(script_ = new SqlScriptPanel(cluster, *runner, tree_->catalog(), right));
-    right->addWidget(output_ = new SqlOutput(cluster, *runner, right));
-    for (QSplitter* splitter : {static_cast<QSplitter*>(this), right}) {
-        splitter->setChildrenCollapsible(false);
-        splitter->setHandleWidth(8);
-    }
-    right->setSizes({2000, 3000});
+    script_ = new SqlScriptPanel(cluster, *runner, tree_->catalog(), nullptr);
+    output_ = new SqlOutput(cluster, *runner, nullptr);
+    addWidget(makeSplitter(Qt::Vertical, script_, 2, output_, 3));
+    setChildrenCollapsible(false);
+    setHandleWidth(8);
     setSizes({1000, 3000});
     setFocusProxy(&script_->editor());
     poller_ = new Poller(cluster, *this, [this]() -> api::Command {
@@ -46,19 +40,16 @@ SqlWorkspace::SqlWorkspace(ClusterContext& cluster, QWidget* parent) : QSplitter
 
 QWidget* SqlWorkspace::buildCatalog() {
     auto* card = new Card(this);
-    filter_ = makeFilterLine(tr("Filter"), tr("Filter"), card);
-    QPushButton* more = makeButton(tr("Actions"), "sqlActions", card, {});
-    QHBoxLayout* tools = lineOf({filter_}, {more});
-    tools->setStretch(0, 1);
+    filter_ = new FilterEdit(tr("Filter"), card);
+    auto* more =
+        new MenuButton(tr("Actions"), "sqlActions", card, [this](QMenu& menu) { tree_->fillMenu(&menu); });
     card->body()->setContentsMargins(8, 8, 8, 8);
-    card->body()->addLayout(tools);
+    card->body()->addLayout(filterBar(filter_, {}, {more}));
     card->body()->addWidget(catalogFailure_ = makePlainLabel("sqlCatalogFailure", style::Tone::bad, card));
     card->body()->addWidget(tree_ = new SqlCatalogTree(cluster_, card), 1);
     card->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
     catalogFailure_->hide();
     connect(filter_, &QLineEdit::textChanged, tree_, &SqlCatalogTree::setFilter);
-    connect(more, &QPushButton::clicked, this,
-            [this, more] { tree_->showMenu(more->mapToGlobal(more->rect().bottomLeft())); });
     return card;
 }
 
@@ -71,11 +62,6 @@ void SqlWorkspace::open(const QStringList& path) {
     filter_->clear();
     tree_->select(path);
     if (path[0] == "query"_L1) output_->showDiagnostics(path[1]);
-}
-
-void SqlWorkspace::focusFilter() {
-    filter_->setFocus();
-    filter_->selectAll();
 }
 
 void SqlWorkspace::onCatalog(const api::ResponseBody& response) {

@@ -20,7 +20,6 @@ public:
     SqlWorkspace(ClusterContext& cluster, QWidget* parent);
     /// Takes the paths of SqlPage. A topic waits until a server has responded.
     void open(const QStringList& path);
-    void focusFilter();
 
 private:
     QWidget* buildCatalog();
