@@ -3,25 +3,11 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/quotas/quota_dialog.h"
 #include "ui/features/quotas/quota_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHeaderView>
-#include <QLabel>
-#include <QPushButton>
-#include <QShortcut>
-#include <QStackedWidget>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -29,69 +15,36 @@ using namespace Qt::StringLiterals;
 
 QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
-      poller_(new Poller(cluster, *this, [] { return api::DescribeQuotas{}; })),
-      model_({{tr("Entity")},
-              {quotaTitle(quotaKeys[0]), true},
-              {quotaTitle(quotaKeys[1]), true},
-              {quotaTitle(quotaKeys[2]), true},
-              {quotaTitle(quotaKeys[3]), true},
-              {quotaTitle(quotaKeys[4]), true}}),
-      throttled_({{tr("Client")}, {tr("Broker"), true}, {tr("Quota")}, {tr("Throttle time"), true}}) {
-    sorted_.setSourceModel(&model_);
-    sorted_.setSortRole(LinesModel::sortRole);
-    sortedThrottled_.setSourceModel(&throttled_);
-    sortedThrottled_.setSortRole(LinesModel::sortRole);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    buildHead();
-    buildTable();
-    buildThrottled();
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* result = response.get_if<api::QuotasResponse>()) quotas_ = result->quotas;
-        refresh();
+      poller_(new Poller(cluster, *this, [] { return api::DescribeQuotas{}; })) {
+    add_ = makePrimaryButton(tr("Add quota…"), "addQuota", this, [this] { edit({}); });
+    edit_ = makeButton(tr("Edit…"), "editQuota", this, [this] {
+        if (const api::Quota* it = current()) edit(*it);
     });
-    connect(poller_, &Poller::failed, this, &QuotasPage::refresh);
-    connect(poller_, &Poller::reset, this, [this] {
-        quotas_.clear();
-        refresh();
-    });
+    remove_ = makeButton(tr("Remove"), "removeQuota", this, [this] { remove(); });
+    buildTables();
+    QVBoxLayout* column = beginPage(this, tr("Quotas"), {}, {edit_, remove_, add_});
+    column->addWidget(banner_ = new Banner(this));
+    column->addWidget(makeSplitter(Qt::Vertical, list_, 3, throttled_, 2), 1);
+
+    poller_->bind(&api::QuotasResponse::quotas, quotas_, [this] { refresh(); });
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &QuotasPage::showThrottled);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &QuotasPage::refresh);
     refresh();
-    showThrottled();
 }
 
-void QuotasPage::buildHead() {
-    add_ = new QPushButton(tr("Add quota…"), this);
-    add_->setObjectName(u"addQuota"_s);
-    style::setKind(add_, "primary"_L1);
-    connect(add_, &QPushButton::clicked, this, [this] { edit({}); });
-    edit_ = new QPushButton(tr("Edit…"), this);
-    connect(edit_, &QPushButton::clicked, this, [this] {
-        if (const api::Quota* it = current()) edit(*it);
-    });
-    remove_ = new QPushButton(tr("Remove"), this);
-    connect(remove_, &QPushButton::clicked, this, &QuotasPage::remove);
-    banner_ = new Banner(this);
-    auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(pageHeader(this, tr("Quotas"), {}, {edit_, remove_, add_}));
-    column->addWidget(banner_);
-}
-
-void QuotasPage::buildTable() {
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    stack_ = new QStackedWidget(card);
-    table_ = new DataTable(u"quotas"_s, stack_);
-    table_->setAccessibleName(tr("Quotas"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&sorted_, {-200, 84, 84, 84, 84, 84}, true);
-    connect(table_, &DataTable::rowActivated, edit_, &QPushButton::click);
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &QuotasPage::refreshActions);
-    connect(table_, &DataTable::copyRequested, this, [this] {
+void QuotasPage::buildTables() {
+    std::vector<LinesModel::Column> columns{{tr("Entity")}};
+    for (const std::string key : quotaKeys) columns.push_back({quotaTitle(key), true});
+    list_ = new TableCard(u"quotas"_s, tr("Quotas"), std::move(columns), this);
+    throttled_ = new TableCard(
+        u"quotas-waiting"_s, tr("Throttled clients"),
+        {{tr("Client")}, {tr("Broker"), true}, {tr("Quota")}, {tr("Throttle time"), true}}, this);
+    throttled_->showTitle();
+    throttled_->empty().offer(u"check"_s, {}, tr("No client is throttled."));
+    connect(list_, &TableCard::selectionChanged, this, &QuotasPage::refreshActions);
+    connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
+    connect(&list_->table(), &DataTable::deleteRequested, remove_, &QPushButton::click);
+    connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         const api::Quota* it = current();
         if (!it) return;
         QStringList limits;
@@ -99,30 +52,6 @@ void QuotasPage::buildTable() {
             limits << qt(key) + u'=' + QString::number(limit, 'g', 15);
         QGuiApplication::clipboard()->setText(quotaEntityText(it->owner) + u": "_s + limits.join(u' '));
     });
-    auto* del = new QShortcut(QKeySequence::Delete, table_);
-    del->setContext(Qt::WidgetShortcut);
-    connect(del, &QShortcut::activated, remove_, &QPushButton::click);
-    empty_ = new EmptyState(stack_);
-    connect(empty_, &EmptyState::triggered, this, [this] {
-        if (cluster_.isRunning())
-            edit({});
-        else
-            cluster_.run(u"cluster.start"_s);
-    });
-    stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    card->body()->addWidget(stack_);
-    static_cast<QVBoxLayout*>(layout())->addWidget(card, 3);
-}
-
-void QuotasPage::buildThrottled() {
-    throttledCard_ = new Card(tr("Throttled clients"), this);
-    throttledTable_ = new DataTable(u"quotas-waiting"_s, throttledCard_);
-    throttledTable_->setAccessibleName(tr("Throttled clients"));
-    throttledTable_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    throttledTable_->setUp(&sortedThrottled_, {-180, 70, 140, 110}, true);
-    throttledCard_->body()->addWidget(throttledTable_);
-    static_cast<QVBoxLayout*>(layout())->addWidget(throttledCard_, 2);
 }
 
 void QuotasPage::showThrottled() {
@@ -139,17 +68,14 @@ void QuotasPage::showThrottled() {
                               {format::durationMs(client.throttle_ms), client.throttle_ms, {}}}});
         }
     std::ranges::sort(lines, {}, &Line::key);
-    throttledTable_->setVisible(!lines.empty());
-    static_cast<QVBoxLayout*>(layout())->setStretchFactor(throttledCard_, lines.empty() ? 0 : 2);
-    throttledCard_->setSubtitle(lines.empty() ? tr("none") : QString());
-    throttledCard_->setVisible(cluster_.isRunning() && !cluster_.isExternal());
-    throttled_.set(std::move(lines));
+    throttled_->setVisible(cluster_.isRunning() && !cluster_.isExternal() &&
+                           !(lines.empty() && quotas_.empty()));
+    throttled_->set(std::move(lines));
 }
 
 const api::Quota* QuotasPage::current() const {
-    const QString key = table_->currentIndex().data(LinesModel::keyRole).toString();
     for (const api::Quota& quota : quotas_)
-        if (quotaEntityText(quota.owner) == key) return &quota;
+        if (quotaEntityText(quota.owner) == list_->key()) return &quota;
     return nullptr;
 }
 
@@ -168,9 +94,9 @@ void QuotasPage::refresh() {
         lines.push_back(std::move(line));
     }
     std::ranges::sort(lines, {}, &Line::key);
-    model_.set(std::move(lines));
+    list_->set(std::move(lines));
     refreshActions();
-    stack_->setCurrentWidget(quotas_.empty() ? static_cast<QWidget*>(empty_) : table_);
+    showThrottled();
     if (quotas_.empty()) showEmptyState();
 }
 
@@ -187,18 +113,13 @@ void QuotasPage::refreshActions() {
 
 void QuotasPage::showEmptyState() {
     const QString reason = readDisabledReason(cluster_, api::DataKind::quotas);
-    if (!reason.isEmpty())
-        empty_->set(u"settings"_s, tr("No quotas to show"), reason,
-                    cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());
-    else if (!poller_->failure().isEmpty())
-        empty_->set(u"warning"_s, tr("Could not load quotas"), poller_->failure(), {});
-    else if (!poller_->hasResponse())
-        empty_->set(u"settings"_s, tr("Loading…"), {}, {});
-    else
-        empty_->set(u"settings"_s, tr("No quotas"),
-                    tr("A quota limits how much of each broker a user, client ID or IP address can use, so "
-                       "that one application cannot starve the others."),
-                    cluster_.isReadOnly() ? QString() : tr("Add quota…"));
+    EmptyState& empty = list_->empty();
+    if (showUnavailable(empty, cluster_, u"gauge"_s, tr("No quotas to show"), reason)) return;
+    if (showPending(empty, *poller_, tr("Could not load quotas"))) return;
+    empty.offer(u"gauge"_s, tr("No quotas"),
+                tr("A quota limits how much of each broker a user, client ID or IP address can use, so "
+                   "that one application cannot starve the others."),
+                cluster_.isReadOnly() ? QString() : tr("Add quota…"), [this] { edit({}); });
 }
 
 void QuotasPage::edit(api::Quota quota) {

@@ -2,22 +2,10 @@
 // The Quotas page: client quotas and the clients that are currently throttled. UI thread.
 
 #include "api/commands/quota_commands.h"
-#include "ui/core/models/lines_model.h"
 #include "ui/core/panes/page.h"
-#include "ui/core/panes/poller.h"
-
-#include <QSortFilterProxyModel>
-
-class QLabel;
-class QPushButton;
-class QStackedWidget;
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
-
-class Banner;
-class Card;
-class DataTable;
-class EmptyState;
 
 class QuotasPage : public Page {
     Q_OBJECT
@@ -25,9 +13,7 @@ public:
     explicit QuotasPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
-    void buildHead();
-    void buildTable();
-    void buildThrottled();
+    void buildTables();
     void refresh();
     void refreshActions();
     void showThrottled();
@@ -41,19 +27,12 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Quota> quotas_;
-    LinesModel model_;
-    QSortFilterProxyModel sorted_;
-    LinesModel throttled_;
-    QSortFilterProxyModel sortedThrottled_;
     Banner* banner_ = nullptr;
     QPushButton* add_ = nullptr;
     QPushButton* edit_ = nullptr;
     QPushButton* remove_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
-    DataTable* table_ = nullptr;
-    EmptyState* empty_ = nullptr;
-    Card* throttledCard_ = nullptr;
-    DataTable* throttledTable_ = nullptr;
+    TableCard* list_ = nullptr;
+    TableCard* throttled_ = nullptr;
 };
 
 } // namespace ui

@@ -7,6 +7,7 @@
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/security/access_matrix.h"
 
 #include <QComboBox>
@@ -57,8 +58,7 @@ AccessTest::AccessTest(ClusterContext& cluster, QWidget* parent) : QWidget(paren
     row->addWidget(name_, 3);
     row->addWidget(new QLabel(tr("from", "an address"), this));
     row->addWidget(host_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(row);
     column->addWidget(resultLabel_);
     debounceTimer_.setSingleShot(true);

@@ -4,12 +4,7 @@
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/filter_bar.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/security/access_matrix.h"
 #include "ui/features/security/access_test.h"
 #include "ui/features/security/allow_dialog.h"
@@ -18,12 +13,6 @@
 
 #include <QButtonGroup>
 #include <QFile>
-#include <QHeaderView>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QSaveFile>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
@@ -35,7 +24,7 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), matrix_(new AccessMatrix(this)) {
     list_ = new SecurityList(
         cluster, {u"acls"_s, tr("ACLs"), &api::SecurityCapabilities::acls, {}},
-        {{tr("Principal")}, {tr("Operation")}, {tr("Resource")}, {tr("Host")}}, {150, 130, -200, 90},
+        {{tr("Principal")}, {tr("Operation")}, {tr("Resource")}, {tr("Host")}},
         [] { return api::DescribeAcls{}; }, this);
     buildBar();
     buildMatrix();
@@ -43,8 +32,7 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     auto* card = new Card(this);
     card->body()->setContentsMargins(12, 10, 12, 10);
     card->body()->addWidget(accessTest_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
     // The setting needs a restart of the brokers.
     if (!cluster.isExternal()) column->addWidget(new DefaultAccessBar(cluster, list_->banner(), this));
@@ -86,16 +74,14 @@ void AclsTab::onDefaultAccessChanged() {
 }
 
 void AclsTab::buildBar() {
-    filterEdit_ = makeFilterLine(tr("Filter (Ctrl+F)"), tr("Filter ACLs"), this);
+    filterEdit_ = new FilterEdit(tr("Filter ACLs"), this);
+    list_->card().setFilter(filterEdit_);
     list_->bar().insertWidget(0, filterEdit_, 2);
     auto* views = new QHBoxLayout;
     list_->bar().insertLayout(1, views);
     QButtonGroup* segments = addSegments(*views, {{0, tr("Matrix")}, {1, tr("List")}}, 0, this);
     connect(segments, &QButtonGroup::idClicked, this, [this](int view) { list_->showOtherView(view == 0); });
-    connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
-        list_->filter(text);
-        showMatrix();
-    });
+    connect(filterEdit_, &QLineEdit::textChanged, this, &AclsTab::showMatrix);
     import_ = list_->addButton(tr("Import…"), {}, [this] { importList(); });
     export_ = list_->addButton(tr("Export…"), {}, [this] { exportList(); });
     remove_ = list_->addButton(tr("Remove"), {}, [this] {
@@ -106,13 +92,16 @@ void AclsTab::buildBar() {
 }
 
 void AclsTab::buildMatrix() {
-    auto* table = new DataTable({}, list_);
+    auto* card = new Card(list_);
+    auto* table = new DataTable({}, card);
+    card->body()->setContentsMargins(1, 4, 1, 4);
+    card->body()->addWidget(table);
     table->setAccessibleName(tr("Permission matrix"));
     table->setSelectionBehavior(QAbstractItemView::SelectItems);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
-    table->setUp(matrix_, {}, false);
+    table->setUp(matrix_, false);
     matrixView_ = table;
-    list_->setOtherView(table);
+    list_->setOtherView(card);
     list_->showOtherView(true);
     // Selecting a cell fills in the access test, which shows the reason.
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -151,7 +140,6 @@ void AclsTab::show(std::vector<api::Acl> acls) {
 
 void AclsTab::showMatrix() {
     matrix_->setRules(acls_, filterEdit_->text().trimmed());
-    fitMatrix();
     if (matrix_->queries().empty()) return;
     const int number = ++requestSequence_;
     cluster_.bridge().submit(api::CheckAccess{matrix_->queries()}, this,
@@ -160,17 +148,7 @@ void AclsTab::showMatrix() {
                                  if (number != requestSequence_) return;
                                  if (!result) return matrix_->clearVerdicts(); // show() retries the request.
                                  matrix_->setVerdicts(result->verdicts);
-                                 fitMatrix();
                              });
-}
-
-void AclsTab::fitMatrix() {
-    const QAbstractItemView& cells = *matrixView_;
-    const int limit = 36 * fontMetrics().averageCharWidth();
-    for (int column = 0; column < matrix_->columnCount(); ++column)
-        matrixView_->setColumnWidth(column,
-                                    std::max(std::min(limit, cells.sizeHintForColumn(column) + 12),
-                                             matrixView_->horizontalHeader()->sectionSizeHint(column) + 12));
 }
 
 const api::Acl* AclsTab::current() const {
@@ -189,12 +167,6 @@ void AclsTab::refresh() {
     list_->enable(import_, false, tr("Import the output of kafka-acls.sh --list"));
     enableUnless(export_, acls_.empty() ? tr("There is nothing to export.") : list_->disabledReason(),
                  tr("Export in the format of kafka-acls.sh --list"));
-}
-
-bool AclsTab::find() {
-    filterEdit_->setFocus(Qt::ShortcutFocusReason);
-    filterEdit_->selectAll();
-    return true;
 }
 
 void AclsTab::allow(const std::optional<api::Acl>& proposed) {
@@ -235,17 +207,7 @@ void AclsTab::submitRemoval(const api::Acl& acl) {
 }
 
 void AclsTab::exportList() {
-    promptSavePath(this, tr("Export ACLs"), cluster_.name() + u"-acls.txt"_s, {tr("Text (*.txt)")},
-                   [this](const QString& path, const QString&) { writeList(path); });
-}
-
-void AclsTab::writeList(const QString& path) {
-    QSaveFile file(path);
-    const bool written = file.open(QIODevice::WriteOnly) &&
-                         file.write(QByteArray::fromStdString(api::acl_list(acls_))) >= 0 && file.commit();
-    if (!written)
-        showMessageBox(window(), tr("Export ACLs"),
-                       tr("%1 could not be written: %2").arg(path, file.errorString()));
+    saveAs(this, cluster_.name() + u"-acls.txt"_s, QByteArray::fromStdString(api::acl_list(acls_)));
 }
 
 void AclsTab::importList() {

@@ -23,7 +23,6 @@ public:
 
     void allow(const std::optional<api::Acl>& proposed = {});
     void remove(const api::Acl& acl);
-    bool find();
 
 private:
     void submitRemoval(const api::Acl& acl);
@@ -33,11 +32,9 @@ private:
     void showMatrix();
     /// Repeats all authorization checks when allow.everyone.if.no.acl.found has changed.
     void onDefaultAccessChanged();
-    void fitMatrix();
     void refresh();
     void importList();
     void exportList();
-    void writeList(const QString& path);
     void readList(const QString& path);
     const api::Acl* current() const;
 

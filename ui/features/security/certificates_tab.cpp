@@ -2,20 +2,12 @@
 
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/security/certificate_dialog.h"
 #include "ui/features/security/security_list.h"
 
-#include <QDateTime>
 #include <QDesktopServices>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
 #include <QUrl>
 #include <algorithm>
 
@@ -32,17 +24,19 @@ struct CertificateOwner {
     int order = 0;
 };
 
-Line lineOf(const api::Certificate& certificate, const CertificateOwner& owner, qint64 nowMs) {
+Line certificateLine(const api::Certificate& certificate, const CertificateOwner& owner, qint64 nowMs) {
     const QString until = QDateTime::fromMSecsSinceEpoch(certificate.until_ms).toString(u"yyyy-MM-dd"_s);
+    const bool isValid = !certificate.revoked && certificate.from_ms <= nowMs && nowMs < certificate.until_ms;
     return {u"%1/%2"_s.arg(owner.order).arg(qt(certificate.serial)),
             {{owner.text, QString(QString::number(owner.order) + qt(certificate.subject)), {}},
              {qt(certificate.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(certificate.issuer))},
              {certificate.principal.empty() ? QString(format::none) : qt(certificate.principal),
               {},
               CertificatesTab::tr("The principal to use in ACLs")},
-             {validityText(certificate, nowMs), qlonglong(certificate.until_ms),
-              CertificatesTab::tr("Valid until %1").arg(until),
-              certificate.revoked || certificate.until_ms <= nowMs},
+             {.text = validityText(certificate, nowMs),
+              .order = qlonglong(certificate.until_ms),
+              .toolTip = CertificatesTab::tr("Valid until %1").arg(until),
+              .pill = isValid ? &style::colors().ok : &style::colors().bad},
              {qt(certificate.serial), {}, {}}}};
 }
 
@@ -71,13 +65,11 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
           tr("Certificates are created when you enable a TLS listener or issue one for a client."),
           tr("Issue certificate…")}},
         {{tr("Owner")}, {tr("Subject")}, {tr("Principal")}, {tr("Valid")}, {tr("Serial")}},
-        {90, -170, 170, 130, 90}, [] { return api::DescribeCertificates{}; }, this);
+        [] { return api::DescribeCertificates{}; }, this);
     list_->poller().pollWhileStopped();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
-    auto* caption = new QLabel(tr("CA certificate"), this);
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
+    auto* caption = makeLabel(tr("CA certificate"), this, style::Text::caption, style::Tone::muted);
     caPath_ = new CopyField(tr("CA certificate path"), CopyField::Lines::one, this);
     caPath_->setMinimumWidth(fontMetrics().averageCharWidth() * 30);
     import_ = new QPushButton(tr("Import CA…"), this);
@@ -107,21 +99,23 @@ void CertificatesTab::show(const api::CertificatesResponse& response) {
     std::vector<Line> lines;
     renewCommands_.clear();
     if (response.authority)
-        renewCommands_[lines.emplace_back(lineOf(*response.authority, {tr("CA"), 0}, now)).key] = {};
+        renewCommands_[lines.emplace_back(certificateLine(*response.authority, {tr("CA"), 0}, now)).key] = {};
     for (const api::Certificate& it : response.brokers) {
         const auto& broker = it.imported_for;
-        Line& line = lines.emplace_back(lineOf(it,
-                                               broker ? CertificateOwner{tr("broker %1").arg(*broker), 1}
-                                                      : CertificateOwner{tr("cluster"), 3},
-                                               now));
+        Line& line = lines.emplace_back(certificateLine(
+            it,
+            broker ? CertificateOwner{tr("broker %1").arg(*broker), 1} : CertificateOwner{tr("cluster"), 3},
+            now));
         if (broker) renewCommands_[line.key += u"/%1"_s.arg(*broker)] = {broker}; // Brokers may share one.
         for (const api::CertificateIssue& certificateIssue :
              cluster_.bridge().cluster().security.certificate_issues)
             if (certificateIssue.broker == broker &&
                 certificateIssue.kind == api::CertificateIssue::Kind::wrong_address)
-                line.cells[3] = {tr("wrong address: renew"), 0, {}, true};
+                line.cells[3] = {
+                    .text = tr("wrong address: renew"), .order = 0, .pill = &style::colors().bad};
     }
-    for (const api::Certificate& it : response.issued) lines.push_back(lineOf(it, {tr("client"), 2}, now));
+    for (const api::Certificate& it : response.issued)
+        lines.push_back(certificateLine(it, {tr("client"), 2}, now));
     list_->set(std::move(lines));
 }
 

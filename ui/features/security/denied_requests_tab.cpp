@@ -1,21 +1,9 @@
 #include "ui/features/security/denied_requests_tab.h"
 
 #include "ui/core/models/security_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/empty_state.h"
 
 #include <QClipboard>
-#include <QDateTime>
 #include <QGuiApplication>
-#include <QHeaderView>
-#include <QLabel>
-#include <QPushButton>
-#include <QStackedWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -89,36 +77,18 @@ QString quickFixLabel(QuickFix fix) {
 } // namespace
 
 DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
-    : QWidget(parent), cluster_(cluster), refusals_(cluster.bridge()),
-      model_({{tr("Last seen")}, {tr("Client")}, {tr("Reason")}, {tr("Count"), true}}) {
-    sorted_.setSourceModel(&model_);
-    sorted_.setSortRole(LinesModel::sortRole);
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    stack_ = new QStackedWidget(card);
-    table_ = new DataTable(u"refusals"_s, stack_);
-    table_->setAccessibleName(tr("Denied requests"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::DescendingOrder);
-    table_->setUp(&sorted_, {110, 130, -240, 60}, true);
-    table_->fitTexts();
-    empty_ = new EmptyState(u"check"_s, tr("No denied requests"),
-                            tr("Failed TLS handshakes, failed logins and unauthorized requests appear here "
-                               "with their cause and a fix."),
-                            {}, stack_);
-    stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    card->body()->addWidget(stack_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 10, 0, 0);
-    column->setSpacing(8);
-    column->addWidget(card, 3);
+    : QWidget(parent), cluster_(cluster), refusals_(cluster.bridge()) {
+    list_ = new TableCard(u"refusals"_s, tr("Denied requests"),
+                          {{tr("Last seen")}, {tr("Client")}, {tr("Reason")}, {tr("Count"), true}}, this);
+    list_->empty().offer(u"check"_s, tr("No denied requests"),
+                         tr("Failed TLS handshakes, failed logins and unauthorized requests appear here "
+                            "with their cause and a fix."));
     buildDetail();
-    column->addWidget(detail_, 2);
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &DeniedRequestsTab::refreshDetail);
-    connect(table_, &DataTable::copyRequested, this, [this] {
-        if (const Refusal* it = refusals_.find(table_->currentIndex().data(LinesModel::keyRole).toString()))
+    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, list_, 3, detail_, 2));
+
+    connect(list_, &TableCard::selectionChanged, this, &DeniedRequestsTab::refreshDetail);
+    connect(&list_->table(), &DataTable::copyRequested, this, [this] {
+        if (const Refusal* it = refusals_.find(list_->key()))
             QGuiApplication::clipboard()->setText(
                 u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), denialRemedy(it->event)));
     });
@@ -133,21 +103,17 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
 }
 
 void DeniedRequestsTab::buildDetail() {
-    detail_ = new Card(tr("How to fix"), this);
-    clear_ = new QPushButton(tr("Clear the list"), detail_);
-    style::setKind(clear_, "link"_L1);
-    connect(clear_, &QPushButton::clicked, &refusals_, &Refusals::clear);
-    quickFix_ = new QPushButton(detail_);
-    quickFix_->setObjectName(u"quickFix"_s);
-    style::setKind(quickFix_, "primary"_L1);
-    connect(quickFix_, &QPushButton::clicked, this, [this] {
-        const Refusal* it = refusals_.find(table_->currentIndex().data(LinesModel::keyRole).toString());
+    detail_ = new DetailPane(this);
+    detail_->setHeading(tr("How to fix"));
+    quickFix_ = makePrimaryButton({}, "quickFix", this, [this] {
+        const Refusal* it = refusals_.find(list_->key());
         if (!it) return;
         const api::AccessRefused event = it->event; // Copied, because the list may change.
         emit quickFixRequested(quickFixFor(event), event);
     });
-    detail_->header()->addWidget(clear_);
-    detail_->header()->addWidget(quickFix_);
+    detail_->addActions(
+        {makeLinkButton(tr("Clear the list"), "clearRefusals", this, [this] { refusals_.clear(); }),
+         quickFix_});
     for (QLabel** label : {&messageLabel_, &fixLabel_, &summaryLabel_}) {
         *label = new QLabel(detail_);
         (*label)->setWordWrap(true);
@@ -166,21 +132,19 @@ void DeniedRequestsTab::refresh() {
     for (const Refusal& it : refusals_.all())
         lines.push_back(
             {it.key,
-             {{format::relativeTime(it.lastMs, now), it.lastMs, format::absoluteTime(it.lastMs)},
+             {{format::relativeTime(it.lastMs, now), -it.lastMs, format::absoluteTime(it.lastMs)},
               {deniedClientText(it.event).remove(QLatin1StringView("assumed-role/")),
                {},
                deniedClientText(it.event)},
               {it.key, {}, it.key},
               {format::number(it.times), it.times, tr("Since %1").arg(format::absoluteTime(it.firstMs))}}});
     std::ranges::sort(lines, {}, &Line::key);
-    const bool any = !lines.empty();
     // Keep the newest entry selected, unless the mouse is over the tab.
     const bool follows =
-        table_->currentIndex().row() <= 0 && std::ssize(lines) > model_.rowCount() && !underMouse();
-    model_.set(std::move(lines));
-    stack_->setCurrentWidget(any ? static_cast<QWidget*>(table_) : empty_);
-    if (any && (follows || !isVisible() || !table_->currentIndex().isValid()))
-        table_->setCurrentIndex(sorted_.index(0, 0));
+        list_->table().currentRow() <= 0 && std::ssize(lines) > list_->count() && !underMouse();
+    list_->set(std::move(lines));
+    if (follows || !isVisible()) list_->table().clearSelection();
+    list_->ensureSelection();
     refreshDetail();
     emit countChanged();
 }
@@ -210,7 +174,7 @@ QString DeniedRequestsTab::disabledReason(QuickFix fix) const {
 }
 
 void DeniedRequestsTab::refreshDetail() {
-    const Refusal* it = refusals_.find(table_->currentIndex().data(LinesModel::keyRole).toString());
+    const Refusal* it = refusals_.find(list_->key());
     detail_->setVisible(it != nullptr);
     if (!it) return;
     const api::AccessRefused& event = it->event;

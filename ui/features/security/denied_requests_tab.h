@@ -1,23 +1,10 @@
 #pragma once
 // The Denied tab: authentication and authorization failures with their cause and a quick fix. UI thread.
 
-#include "ui/core/models/lines_model.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/security/refusals.h"
 
-#include <QSortFilterProxyModel>
-#include <QTimer>
-#include <QWidget>
-
-class QLabel;
-class QPushButton;
-class QStackedWidget;
-
 namespace ui {
-
-class Card;
-class DataTable;
-class EmptyState;
 
 /// An action that the window offers to resolve a denial.
 enum class QuickFix {
@@ -54,17 +41,12 @@ private:
 
     ClusterContext& cluster_;
     Refusals refusals_;
-    LinesModel model_;
-    QSortFilterProxyModel sorted_;
-    QStackedWidget* stack_ = nullptr;
-    DataTable* table_ = nullptr;
-    EmptyState* empty_ = nullptr;
-    Card* detail_ = nullptr;
+    TableCard* list_ = nullptr;
+    DetailPane* detail_ = nullptr;
     QLabel* messageLabel_ = nullptr;
     QLabel* fixLabel_ = nullptr;
     QLabel* summaryLabel_ = nullptr;
     QPushButton* quickFix_ = nullptr;
-    QPushButton* clear_ = nullptr;
     QTimer refreshTimer_;
 };
 

@@ -3,22 +3,14 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/elided_label.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/security/security_list.h"
 
-#include <QDateTime>
 #include <QFileInfo>
-#include <QLineEdit>
 #include <QPointer>
-#include <QPushButton>
 #include <QRadioButton>
 #include <QRandomGenerator>
 #include <QUuid>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -55,20 +47,15 @@ QString newMasterKey() {
 
 KeysTab::KeysTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(cluster, {u"keys"_s, tr("Keys"), &api::SecurityCapabilities::keys, {}},
-                             {{tr("Key")}, {tr("Created")}, {tr("State")}}, {60, 150, -240}, {}, this);
-    masterKeyLabel_ = new ElidedLabel(this);
-    style::styleLabel(masterKeyLabel_, style::Text::caption, style::Tone::muted);
+                             {{tr("Key")}, {tr("Created")}, {tr("State")}}, {}, this);
+    masterKeyLabel_ = makeSummary(this, style::Text::caption);
     copy_ = new QPushButton(tr("Save a copy…"), this);
     copy_->setToolTip(tr("Save the master key for a backup or for ripariumctl --master-key"));
     style::setKind(copy_, "link"_L1);
     connect(copy_, &QPushButton::clicked, this, &KeysTab::saveMasterKey);
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(masterKeyLabel_, 1);
-    foot->addWidget(copy_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
-    column->addLayout(foot);
+    column->addLayout(lineOf({masterKeyLabel_}, {copy_}));
     decrypt_ = list_->addButton(tr("Decrypt…"), {}, [this] { confirmDecrypt(); });
     reEncrypt_ = list_->addButton(tr("Re-encrypt…"), {}, [this] { confirmReEncrypt(); });
     delete_ =
@@ -116,10 +103,13 @@ void KeysTab::showKeys() {
         button->setVisible(!row.keys.empty());
     std::vector<Line> lines;
     for (const api::KeyRow& key : row.keys)
-        lines.push_back({QString::number(key.id),
-                         {{QString::number(key.id), key.id, {}},
-                          {minuteText(key.created_ms), {}, {}},
-                          {keyUsageText(key), {}, {}}}});
+        lines.push_back(
+            {QString::number(key.id),
+             {{QString::number(key.id), key.id, {}},
+              {minuteText(key.created_ms), {}, {}},
+              pillCell(keyUsageText(key), key.use == api::KeyUse::writes  ? style::colors().ok
+                                          : key.use == api::KeyUse::reads ? style::colors().neutral
+                                                                          : style::colors().warning)}});
     list_->set(std::move(lines));
 }
 

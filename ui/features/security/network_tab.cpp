@@ -1,15 +1,9 @@
 #include "ui/features/security/network_tab.h"
 
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/elided_label.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/security/security_list.h"
 
-#include <QLineEdit>
-#include <QPushButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -19,12 +13,9 @@ using namespace Qt::StringLiterals;
 NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(
         cluster, {u"networkRules"_s, tr("Network rules"), &api::SecurityCapabilities::network_rules, {}},
-        {{tr("Addresses and ports")}, {tr("Accepted connections"), true}}, {-240, 160}, {}, this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(list_);
-    rejectedCount_ = new ElidedLabel(this);
-    style::styleLabel(rejectedCount_, style::Text::body, style::Tone::muted);
+        {{tr("Addresses and ports")}, {tr("Accepted connections"), true}}, {}, this);
+    beginColumn(this)->addWidget(list_);
+    rejectedCount_ = makeSummary(this);
     list_->bar().insertWidget(0, rejectedCount_, 9);
     allowAllButton_ =
         list_->addButton(tr("Allow all"), {}, [this] { change({}, tr("All addresses can connect.")); });

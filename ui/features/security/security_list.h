@@ -2,21 +2,9 @@
 // A table with a button bar, a banner and an empty state, filled by polling the cluster. The security tabs
 // share it. UI thread.
 
-#include "ui/core/models/lines_model.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/data_table.h"
-
-#include <QSortFilterProxyModel>
-#include <QWidget>
-
-class QBoxLayout;
-class QPushButton;
-class QStackedWidget;
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
-
-class Banner;
-class EmptyState;
 
 class SecurityList : public QWidget {
     Q_OBJECT
@@ -34,7 +22,7 @@ public:
 
     /// Without a request factory, the list does not poll and the owner calls set().
     SecurityList(ClusterContext& cluster, Options about, std::vector<LinesModel::Column> columns,
-                 DataTable::Widths widths, Poller::QueryFactory makeQuery, QWidget* parent);
+                 Poller::QueryFactory makeQuery, QWidget* parent);
 
     /// Appends a button to the bar. The empty state also offers the primary button's action.
     QPushButton* addButton(const QString& text, QLatin1StringView kind, std::function<void()> run);
@@ -48,13 +36,13 @@ public:
     /// selected.
     void enable(QPushButton* button, bool needsLine, const QString& help, const QString& disabledReason = {});
     /// The key of the selected row, or empty.
-    QString currentKey() const;
-    void filter(const QString& text);
+    QString currentKey() const { return card_->key(); }
     /// Sets an alternative view, which showOtherView() displays instead of the table.
     void setOtherView(QWidget* view);
     void showOtherView(bool shown);
 
-    DataTable& table() { return *table_; }
+    TableCard& card() { return *card_; }
+    DataTable& table() { return card_->table(); }
     Banner& banner() { return *banner_; }
     Poller& poller() { return *poller_; }
     /// Why the list cannot be read.
@@ -75,15 +63,11 @@ private:
 
     ClusterContext& cluster_;
     Options options_;
-    LinesModel model_;
-    QSortFilterProxyModel sorted_;
     bool pollingEnabled_;
     Poller* poller_;
     QBoxLayout* bar_ = nullptr;
     Banner* banner_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
-    DataTable* table_ = nullptr;
-    EmptyState* empty_ = nullptr;
+    TableCard* card_ = nullptr;
     QWidget* alternateView_ = nullptr;
     bool showsAlternate_ = false;
     std::function<void()> primaryAction_;

@@ -4,9 +4,6 @@
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/security/acl_intents.h"
 #include "ui/features/security/acls_tab.h"
@@ -16,16 +13,12 @@
 #include "ui/features/security/network_tab.h"
 #include "ui/features/security/users_tab.h"
 
-#include <QTabWidget>
-#include <QVBoxLayout>
-
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    summary_ = new ElidedLabel(this);
-    style::styleLabel(summary_, style::Text::body, style::Tone::muted);
+    summary_ = makeSummary(this);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
     const auto add = [this](QWidget* tab, const QString& name, const QString& words) {
@@ -45,11 +38,7 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
         for (int tab = 0; tab < tabs_->count(); ++tab)
             if (tabs_->widget(tab) != users_ && tabs_->widget(tab) != acls_) tabs_->setTabVisible(tab, false);
     }
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    column->addLayout(pageHeader(this, tr("Security"), {summary_}, {}));
-    column->addWidget(tabs_, 1);
+    beginPage(this, tr("Security"), {summary_}, {})->addWidget(tabs_, 1);
     connect(deniedRequests_, &DeniedRequestsTab::quickFixRequested, this, &SecurityPage::applyQuickFix);
     connect(deniedRequests_, &DeniedRequestsTab::countChanged, this, &SecurityPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SecurityPage::refresh);
@@ -65,7 +54,7 @@ void SecurityPage::open(const QStringList& path) {
 
 bool SecurityPage::find() {
     tabs_->setCurrentWidget(acls_);
-    return acls_->find();
+    return Page::find();
 }
 
 void SecurityPage::refresh() {

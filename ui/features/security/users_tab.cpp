@@ -2,15 +2,10 @@
 
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/banner.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/security/security_list.h"
 #include "ui/features/security/user_dialog.h"
-
-#include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -25,11 +20,9 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
          {tr("No users yet"),
           tr("Users authenticate with a name and a password (SASL/SCRAM). ACLs control what they can do."),
           tr("Add user…")}},
-        {{tr("User")}, {tr("Mechanisms")}, {tr("Iterations"), true}}, {-200, 220, 90},
-        [] { return api::DescribeUsers{}; }, this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(list_);
+        {{tr("User")}, {tr("Mechanisms")}, {tr("Iterations"), true}}, [] { return api::DescribeUsers{}; },
+        this);
+    beginColumn(this)->addWidget(list_);
     connect_ = list_->addButton(tr("Client configuration…"), {}, [this] {
         openDialog(cluster_, new ConnectDialog(cluster_, {api::ListenerKind::scram, list_->currentKey(), {}},
                                                window()));

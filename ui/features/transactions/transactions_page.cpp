@@ -3,27 +3,12 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/transactions/transaction_text.h"
 
 #include <QCheckBox>
 #include <QClipboard>
-#include <QDateTime>
 #include <QDialog>
 #include <QGuiApplication>
-#include <QHeaderView>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QStackedWidget>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -41,116 +26,55 @@ QString keyOf(const api::Transaction& transaction) {
 } // namespace
 
 TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
-    : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return nextRequest(); })),
-      model_({{tr("Transactional ID")},
-              {tr("State")},
-              {tr("Producer"), true},
-              {tr("Open for"), true},
-              {tr("Timeout"), true},
-              {tr("Partitions"), true},
-              {tr("Blocked"), true}}),
-      partitions_({{tr("Topic")},
-                   {tr("Partition"), true},
-                   {tr("First offset"), true},
-                   {tr("Last stable"), true},
-                   {tr("High watermark"), true},
-                   {tr("Last write"), true}}) {
-    filter_.setSourceModel(&model_);
-    filter_.setSortRole(LinesModel::sortRole);
-    filter_.setSortCaseSensitivity(Qt::CaseInsensitive);
-    filter_.setFilterCaseSensitivity(Qt::CaseInsensitive);
-    sortedPartitions_.setSourceModel(&partitions_);
-    sortedPartitions_.setSortRole(LinesModel::sortRole);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    buildHead();
-    buildTable();
-    buildPartitionsCard();
-    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        if (const auto* result = response.get_if<api::TransactionsResponse>())
-            transactions_ = result->transactions;
-        refresh();
-    });
-    connect(poller_, &Poller::failed, this, &TransactionsPage::refresh);
-    connect(poller_, &Poller::reset, this, [this] {
-        transactions_.clear();
-        refresh();
-    });
+    : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return nextRequest(); })) {
+    summary_ = makeSummary(this);
+    abort_ = makeButton(tr("Abort…"), "abortTransaction", this, [this] { confirmAbort(); });
+    auto* filter = new FilterEdit(tr("Filter transactions"), this);
+    onlyOpen_ = new QCheckBox(tr("Open only"), this);
+    buildTables();
+    list_->setFilter(filter, 0);
+    QVBoxLayout* column = beginPage(this, tr("Transactions"), {summary_}, {abort_});
+    column->addLayout(filterBar(filter, {onlyOpen_}));
+    column->addWidget(makeSplitter(Qt::Vertical, list_, 3, partitions_, 2), 1);
+
+    poller_->bind(&api::TransactionsResponse::transactions, transactions_, [this] { refresh(); });
+    connect(filter, &QLineEdit::textChanged, this, &TransactionsPage::refresh);
+    connect(onlyOpen_, &QCheckBox::toggled, this, &TransactionsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &TransactionsPage::refresh);
     refresh();
 }
 
-void TransactionsPage::buildHead() {
-    summary_ = new QLabel(this);
-    style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    abort_ = new QPushButton(tr("Abort…"), this);
-    connect(abort_, &QPushButton::clicked, this, &TransactionsPage::confirmAbort);
-    filterEdit_ = makeFilterLine(tr("Filter by ID (Ctrl+F)"), tr("Filter transactions by ID"), this);
-    connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
-        filter_.setFilterFixedString(text.trimmed());
-        refresh();
-    });
-    onlyOpen_ = new QCheckBox(tr("Open only"), this);
-    connect(onlyOpen_, &QCheckBox::toggled, this, &TransactionsPage::refresh);
-    auto* bar = new QHBoxLayout;
-    bar->addWidget(filterEdit_, 1);
-    bar->addWidget(onlyOpen_);
-    bar->addStretch();
-    auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addLayout(pageHeader(this, tr("Transactions"), {summary_}, {abort_}));
-    column->addLayout(bar);
-}
-
-void TransactionsPage::buildTable() {
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    stack_ = new QStackedWidget(card);
-    table_ = new DataTable(u"transactions"_s, stack_);
-    table_->setAccessibleName(tr("Transactions"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&filter_, {-180, 90, 96, 80, 72, 76, 84}, true);
-    table_->fit(1, transactionStateText(api::Transaction{.id = "-", .state = "CompleteCommit"}));
-    table_->setTextElideMode(Qt::ElideMiddle); // IDs often differ only at one end.
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &TransactionsPage::refreshCurrent);
-    connect(table_, &DataTable::copyRequested, this, [this] {
+void TransactionsPage::buildTables() {
+    list_ = new TableCard(u"transactions"_s, tr("Transactions"),
+                          {{tr("Transactional ID")},
+                           {tr("State")},
+                           {tr("Producer"), true},
+                           {tr("Open for"), true},
+                           {tr("Timeout"), true},
+                           {tr("Partitions"), true},
+                           {tr("Blocked"), true}},
+                          this);
+    partitions_ = new TableCard(u"transaction-partitions"_s, tr("Partitions"),
+                                {{tr("Topic")},
+                                 {tr("Partition"), true},
+                                 {tr("First offset"), true},
+                                 {tr("Last stable"), true},
+                                 {tr("High watermark"), true},
+                                 {tr("Last write"), true}},
+                                this);
+    partitions_->showTitle();
+    for (TableCard* card : {list_, partitions_}) card->table().setTextElideMode(Qt::ElideMiddle);
+    connect(list_, &TableCard::selectionChanged, this, &TransactionsPage::refreshCurrent);
+    connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const api::Transaction* it = current())
             QGuiApplication::clipboard()->setText(isHanging(*it) ? QString::number(it->producer_id)
                                                                  : qt(it->id));
     });
-    empty_ = new EmptyState(stack_);
-    connect(empty_, &EmptyState::triggered, this, [this] {
-        if (!transactions_.empty()) {
-            filterEdit_->clear();
-            onlyOpen_->setChecked(false);
-        } else {
-            cluster_.run(cluster_.isRunning() ? u"cluster.connect"_s : u"cluster.start"_s);
-        }
+    partitions_->onActivated([this](const QString& key) {
+        const QString first = partitions_->table().currentIndex().siblingAtColumn(2).data().toString();
+        if (first != format::none)
+            cluster_.go(u"topic"_s, {key.section(u'/', 0, 0), u"records"_s, key.section(u'/', 1), first});
     });
-    stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    card->body()->addWidget(stack_);
-    static_cast<QVBoxLayout*>(layout())->addWidget(card, 3);
-}
-
-void TransactionsPage::buildPartitionsCard() {
-    partitionsCard_ = new Card(tr("Partitions"), this);
-    auto* table = new DataTable(u"transaction-partitions"_s, partitionsCard_);
-    table->setAccessibleName(tr("Partitions"));
-    table->setSelectionMode(QAbstractItemView::SingleSelection);
-    table->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table->setUp(&sortedPartitions_, {-140, 76, 84, 88, 112, 88}, true);
-    table->setTextElideMode(Qt::ElideMiddle);
-    connect(table, &DataTable::rowActivated, this, [this](const QModelIndex& at) {
-        const QStringList key = at.data(LinesModel::keyRole).toString().split(u'/');
-        const QString first = at.siblingAtColumn(2).data(LinesModel::sortRole).toString();
-        if (key.size() == 2 && !first.startsWith(u'-'))
-            cluster_.go(u"topic"_s, {key[0], u"records"_s, key[1], first});
-    });
-    partitionsCard_->body()->addWidget(table);
-    static_cast<QVBoxLayout*>(layout())->addWidget(partitionsCard_, 2);
 }
 
 api::DescribeTransactions TransactionsPage::nextRequest() const {
@@ -180,7 +104,7 @@ void TransactionsPage::refresh() {
         lines.push_back(
             {keyOf(it),
              {{isHanging(it) ? tr("producer %1").arg(it.producer_id) : qt(it.id), {}, {}},
-              {transactionStateText(it), {}, transactionStateHelp(it)},
+              pillCell(transactionStateText(it), transactionStateColors(it), transactionStateHelp(it)),
               {u"%1/%2"_s.arg(it.producer_id).arg(it.producer_epoch), qlonglong{it.producer_id}, help},
               {age >= 0 ? format::durationMs(std::max<qint64>(1, age / 1000) * 1000) : QString(format::none),
                age, it.started_ms ? format::absoluteTime(*it.started_ms) : QString()},
@@ -191,23 +115,21 @@ void TransactionsPage::refresh() {
               countCell(behind, tr("Records that read_committed consumers cannot see yet"))}});
     }
     std::ranges::sort(lines, {}, &Line::key);
-    model_.set(std::move(lines));
+    list_->set(std::move(lines));
     for (const auto& [key, count] : heldIn) held += count;
     QStringList summary;
     if (!transactions_.empty()) summary << tr("%1 open").arg(format::number(open));
     if (hanging > 0) summary << tr("%1 hanging").arg(format::number(hanging));
     if (held > 0) summary << tr("%1 records blocked").arg(format::number(held));
     summary_->setText(summary.join(u" · "_s));
-    if (!table_->currentIndex().isValid()) table_->setCurrentIndex(filter_.index(0, 0));
-    stack_->setCurrentWidget(filter_.rowCount() > 0 ? static_cast<QWidget*>(table_) : empty_);
-    if (filter_.rowCount() == 0) showEmptyState();
+    list_->ensureSelection();
+    if (list_->count() == 0) showEmptyState();
     refreshCurrent();
 }
 
 const api::Transaction* TransactionsPage::current() const {
-    const QModelIndex at = table_->currentIndex();
-    if (!at.isValid()) return nullptr;
-    const auto found = std::ranges::find(transactions_, at.data(LinesModel::keyRole).toString(), keyOf);
+    if (!list_->table().selectionModel()->hasSelection()) return nullptr;
+    const auto found = std::ranges::find(transactions_, list_->key(), keyOf);
     return found == transactions_.end() ? nullptr : &*found;
 }
 
@@ -239,28 +161,23 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
                   {written, qlonglong{place.written_ms.value_or(-1)}, {}}}});
         }
     std::ranges::sort(lines, {}, &Line::key);
-    partitionsCard_->setVisible(!lines.empty());
-    partitions_.set(std::move(lines));
+    partitions_->setVisible(!lines.empty());
+    partitions_->set(std::move(lines));
 }
 
 void TransactionsPage::showEmptyState() {
     const QString reason = cluster_.isExternal() ? readDisabledReason(cluster_, api::DataKind::transactions)
                                                  : consumeDisabledReason(cluster_);
-    if (!reason.isEmpty())
-        empty_->set(u"search"_s, tr("No transactions to show"), reason,
-                    cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());
-    else if (!transactions_.empty())
-        empty_->set(u"search"_s, tr("No transaction matches"),
-                    tr("The filter matches any part of the transactional ID."), tr("Show all"));
-    else if (!poller_->failure().isEmpty())
-        empty_->set(u"warning"_s, tr("Could not list transactions"), poller_->failure(), {});
-    else if (!poller_->hasResponse())
-        empty_->set(u"search"_s, tr("Loading…"), {}, {});
-    else
-        empty_->set(u"plug"_s, tr("No transactions yet"),
+    EmptyState& empty = list_->empty();
+    if (showUnavailable(empty, cluster_, u"transaction"_s, tr("No transactions to show"), reason)) return;
+    if (!transactions_.empty())
+        empty.offer(u"search"_s, tr("No open transactions"), {}, tr("Show all"),
+                    [this] { onlyOpen_->setChecked(false); });
+    else if (!showPending(empty, *poller_, tr("Could not list transactions")))
+        empty.offer(u"transaction"_s, tr("No transactions yet"),
                     tr("A producer with a transactional.id can write to several partitions atomically. "
                        "read_committed consumers see all of the records or none."),
-                    tr("Client configuration…"));
+                    tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
 }
 
 void TransactionsPage::confirmAbort() {
@@ -289,12 +206,6 @@ void TransactionsPage::abort(const api::Transaction& transaction) {
         if (const auto* failed = response.get_if<api::Failed>())
             showMessageBox(window(), tr("The transaction was not aborted"), failureMessage(*failed));
     });
-}
-
-bool TransactionsPage::find() {
-    filterEdit_->setFocus(Qt::ShortcutFocusReason);
-    filterEdit_->selectAll();
-    return true;
 }
 
 } // namespace ui

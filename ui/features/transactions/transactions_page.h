@@ -3,35 +3,20 @@
 // an action to abort one. UI thread.
 
 #include "api/commands/transaction_commands.h"
-#include "ui/core/models/lines_model.h"
 #include "ui/core/panes/page.h"
-#include "ui/core/panes/poller.h"
-
-#include <QSortFilterProxyModel>
+#include "ui/core/panes/page_parts.h"
 
 class QCheckBox;
-class QLabel;
-class QLineEdit;
-class QPushButton;
-class QStackedWidget;
 
 namespace ui {
-
-class Card;
-class DataTable;
-class EmptyState;
 
 class TransactionsPage : public Page {
     Q_OBJECT
 public:
     explicit TransactionsPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    bool find() override;
-
 private:
-    void buildHead();
-    void buildTable();
-    void buildPartitionsCard();
+    void buildTables();
     /// The request also names the blocked partitions, to find hanging transactions.
     api::DescribeTransactions nextRequest() const;
     void refresh();
@@ -47,18 +32,12 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Transaction> transactions_;
-    LinesModel model_;
-    QSortFilterProxyModel filter_;
-    LinesModel partitions_;
     QSortFilterProxyModel sortedPartitions_;
     QLabel* summary_ = nullptr;
-    QLineEdit* filterEdit_ = nullptr;
     QCheckBox* onlyOpen_ = nullptr;
     QPushButton* abort_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
-    DataTable* table_ = nullptr;
-    EmptyState* empty_ = nullptr;
-    Card* partitionsCard_ = nullptr;
+    TableCard* list_ = nullptr;
+    TableCard* partitions_ = nullptr;
 };
 
 } // namespace ui
