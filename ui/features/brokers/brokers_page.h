@@ -1,16 +1,10 @@
 #pragma once
 // The Brokers page: a table of the brokers and controllers, with the actions on the selected node. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
-
-class QLabel;
-class QLineEdit;
-class QPushButton;
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
-
-class TableCard;
 
 class BrokersPage : public Page {
     Q_OBJECT
@@ -20,7 +14,6 @@ public:
     /// The path is empty, or holds the ID of the node to select.
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList&) const override { return {}; }
-    bool find() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -33,8 +26,8 @@ private:
     /// Empty if no node is selected or it has no address.
     QString selectedAddress() const;
     void copyAddress();
-    void showNodeMenu(const QPoint& globalPos);
-    void showAddMenu();
+    void fillNodeMenu(QMenu& menu);
+    void fillAddMenu(QMenu& menu);
     void removeBroker();
 
     ClusterContext& cluster_;

@@ -34,7 +34,11 @@ LineCell nodeStateCell(const api::RowStore& rows, const Row& node) {
                                                              : state;
     const bool isHealthy = node.state == api::NodeState::online && !node.frozen && !isCut &&
                            node.disk == api::DiskState::ok && !isVolumeFull;
-    return {text, {}, text, !isHealthy && rows.cluster.state == api::ClusterState::running};
+    const bool isImpaired = node.state == api::NodeState::online && !isHealthy;
+    const style::Colors& c = style::colors();
+    return pillCell(text, rows.cluster.state != api::ClusterState::running ? c.neutral
+                          : isImpaired                                     ? c.bad
+                                                                           : stateColors(node.state));
 }
 
 /// The cells that brokers and controllers share.

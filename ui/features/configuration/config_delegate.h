@@ -1,22 +1,19 @@
 #pragma once
-// Item delegate for the configuration table. It edits values with a combo box or a line edit, and draws the
-// source as a badge. UI thread.
+// Edits the values of the configuration table with a combo box or a line edit. UI thread.
 
-#include <QStyledItemDelegate>
+#include "ui/core/widgets/status_pill.h"
 
 namespace ui {
 
-class ConfigDelegate : public QStyledItemDelegate {
+class ConfigDelegate : public PillDelegate {
     Q_OBJECT
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    using PillDelegate::PillDelegate;
 
     QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem& option,
                           const QModelIndex& index) const override;
     void setEditorData(QWidget* editor, const QModelIndex& index) const override;
     void setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const override;
-    void paint(QPainter* painter, const QStyleOptionViewItem& option,
-               const QModelIndex& index) const override;
 };
 
 } // namespace ui

@@ -2,19 +2,10 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/models/lines_model.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/configuration/config_delegate.h"
 #include "ui/features/configuration/config_rules.h"
@@ -22,17 +13,10 @@
 #include "ui/features/schemas/registry_access.h"
 
 #include <QClipboard>
-#include <QDateTime>
 #include <QDialog>
 #include <QGuiApplication>
-#include <QHeaderView>
-#include <QLabel>
-#include <QLineEdit>
 #include <QListWidget>
-#include <QPushButton>
-#include <QStackedWidget>
 #include <QStyle>
-#include <QVBoxLayout>
 #include <set>
 
 namespace ui {
@@ -42,12 +26,9 @@ using namespace Qt::StringLiterals;
 ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), resource_(std::move(owner)), model_(resource_.kind) {
     filter_.setSourceModel(&model_);
-    auto* column = new QVBoxLayout(this);
-    // Tab bar gap.
-    column->setContentsMargins(0, resource_.kind == api::ConfigResource::topic ? 10 : 0, 0, 0);
-    column->setSpacing(8);
-    column->addWidget(buildBar());
-    column->addWidget(buildTable(), 1);
+    QVBoxLayout* column = resource_.kind == api::ConfigResource::topic ? beginTab(this) : beginColumn(this);
+    column->addLayout(buildBar());
+    column->addLayout(buildTable(), 1);
     column->addWidget(buildFoot());
     connect(&model_, &ConfigModel::changesChanged, this, [this] {
         brokerError_.clear();
@@ -79,44 +60,28 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, Q
     refresh();
 }
 
-QWidget* ConfigEditor::buildBar() {
-    auto* bar = new QWidget(this);
-    filterEdit_ = makeFilterLine(tr("Filter by key, value or documentation (Ctrl+F)"),
-                                 tr("Filter the configuration"), bar);
+QLayout* ConfigEditor::buildBar() {
+    filterEdit_ = new FilterEdit(tr("Filter the configuration"), this);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setText(text);
         refresh();
     });
-    status_ = new ElidedLabel(Qt::ElideRight, bar);
+    status_ = new ElidedLabel(Qt::ElideRight, this);
     style::styleLabel(status_, style::Text::body, style::Tone::muted);
-    undoButton_ = new QPushButton(tr("Undo"), bar);
-    style::setKind(undoButton_, "link"_L1);
-    connect(undoButton_, &QPushButton::clicked, this, [this] {
+    undoButton_ = makeLinkButton(tr("Undo"), "undoConfiguration", this, [this] {
         if (!undoChanges_) return;
         confirmIfDestructive(*undoChanges_, [this] {
             if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
         });
     });
-    discardButton_ = new QPushButton(tr("Discard"), bar);
-    connect(discardButton_, &QPushButton::clicked, &model_, &ConfigModel::discardChanges);
-    saveButton_ = new QPushButton(tr("Save…"), bar);
-    saveButton_->setObjectName(u"saveConfiguration"_s);
-    style::setKind(saveButton_, "primary"_L1);
-    connect(saveButton_, &QPushButton::clicked, this, &ConfigEditor::review);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(filterEdit_, 1);
-    row->addStretch();
-    row->addWidget(status_);
-    row->addWidget(undoButton_);
-    row->addWidget(discardButton_);
-    row->addWidget(saveButton_);
-    return bar;
+    discardButton_ =
+        makeButton(tr("Discard"), "discardConfiguration", this, [this] { model_.discardChanges(); });
+    saveButton_ = makePrimaryButton(tr("Save…"), "saveConfiguration", this, [this] { review(); });
+    return filterBar(filterEdit_, {}, {status_, undoButton_, discardButton_, saveButton_});
 }
 
-QWidget* ConfigEditor::buildTable() {
-    auto* both = new QWidget(this);
-    categories_ = new QListWidget(both);
+QLayout* ConfigEditor::buildTable() {
+    categories_ = new QListWidget(this);
     categories_->setAccessibleName(tr("Categories"));
     categories_->setFrameShape(QFrame::NoFrame);
     categories_->setProperty("ground", u"none"_s);
@@ -126,13 +91,9 @@ QWidget* ConfigEditor::buildTable() {
         if (item) filter_.setChoice(item->data(Qt::UserRole).toInt());
         refresh();
     });
-    stack_ = new QStackedWidget(both);
-    table_ = new DataTable(u"configuration"_s, stack_);
-    table_->setAccessibleName(tr("Configuration"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(ConfigModel::name, Qt::AscendingOrder);
-    table_->setUp(&filter_, {-210, 192, 100, 92}, true); // Fits the largest 64-bit value.
-    table_->fit(ConfigModel::meaning, unlimitedText());
+    auto* card = new TableCard(u"configuration"_s, tr("Configuration"), filter_, ConfigModel::name, this);
+    table_ = &card->table();
+    emptyState_ = &card->empty();
     table_->setItemDelegate(new ConfigDelegate(table_));
     table_->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed |
                             QAbstractItemView::AnyKeyPressed);
@@ -149,22 +110,10 @@ QWidget* ConfigEditor::buildTable() {
             QGuiApplication::clipboard()->setText(
                 qt(it->name + '=' + model_.effectiveValue(*it).value_or("")));
     });
-    emptyState_ = new EmptyState(stack_);
-    connect(emptyState_, &EmptyState::triggered, this, [this] {
-        if (model_.isEmpty()) return cluster_.run(u"cluster.start"_s);
-        filterEdit_->clear();
-        categories_->setCurrentRow(0);
-    });
-    stack_->addWidget(table_);
-    stack_->addWidget(emptyState_);
-    auto* card = new Card(both);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    card->body()->addWidget(stack_);
-    auto* row = new QHBoxLayout(both);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto* row = new QHBoxLayout;
     row->addWidget(categories_);
     row->addWidget(card, 1);
-    return both;
+    return row;
 }
 
 QWidget* ConfigEditor::buildFoot() {
@@ -317,7 +266,7 @@ void ConfigEditor::review() {
     lines->set(std::move(all));
     auto* table = new DataTable(QString(), dialog);
     table->setAccessibleName(tr("Changes"));
-    table->setUp(lines, {-230, 130, 150}, false);
+    table->setUp(lines, false);
     table->setMinimumSize(560, 120);
     column->addWidget(table, 1);
     endDialog(dialog, tr("Save"), "primary"_L1, [this, dialog] {
@@ -412,13 +361,13 @@ void ConfigEditor::describeCurrent() {
 
 void ConfigEditor::showEmptyState() {
     if (!model_.isEmpty())
-        emptyState_->set(u"search"_s, tr("No key matches"),
-                         tr("The filter matches keys, values and documentation."), tr("Show all"));
-    else if (!unavailableReason_.isEmpty())
-        emptyState_->set(u"settings"_s, tr("No configuration to show"), unavailableReason_,
-                         cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster")
-                                                                        : QString());
-    else
+        emptyState_->offer(u"search"_s, tr("No key matches"),
+                           tr("The filter matches keys, values and documentation."), tr("Show all"), [this] {
+                               filterEdit_->clear();
+                               categories_->setCurrentRow(0);
+                           });
+    else if (!showUnavailable(*emptyState_, cluster_, u"settings"_s, tr("No configuration to show"),
+                              unavailableReason_))
         emptyState_->set(u"settings"_s,
                          brokerError_.isEmpty() ? tr("Loading…") : tr("Could not load the configuration"),
                          brokerError_, {});
@@ -426,9 +375,7 @@ void ConfigEditor::showEmptyState() {
 
 void ConfigEditor::refresh() {
     describeCurrent();
-    const bool any = filter_.rowCount() > 0;
-    stack_->setCurrentWidget(any ? static_cast<QWidget*>(table_) : emptyState_);
-    if (!any) showEmptyState();
+    if (filter_.rowCount() == 0) showEmptyState();
     const auto count = static_cast<qint64>(model_.changes().size());
     QString status;
     if (saving_)
@@ -470,12 +417,6 @@ void ConfigEditor::selectPendingKey() {
     if (!at.isValid() || !isVisible()) return;
     table_->setCurrentIndex(at);
     table_->setFocus(Qt::OtherFocusReason);
-}
-
-bool ConfigEditor::find() {
-    filterEdit_->setFocus(Qt::ShortcutFocusReason);
-    filterEdit_->selectAll();
-    return true;
 }
 
 } // namespace ui

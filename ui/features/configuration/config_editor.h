@@ -2,21 +2,13 @@
 // Editor for the configuration of a topic, a broker or all brokers. The broker validates pending edits, which
 // are saved together and can be undone. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/configuration/config_model.h"
 
-#include <QWidget>
-
-class QLabel;
-class QLineEdit;
 class QListWidget;
-class QPushButton;
-class QStackedWidget;
 
 namespace ui {
 
-class DataTable;
-class EmptyState;
 class ConfigValueEditor;
 
 class ConfigEditor : public QWidget {
@@ -29,7 +21,6 @@ public:
     void load();
     /// Shows the pending changes and saves them after confirmation.
     void review();
-    bool find();
     /// Filters the table by this key, and selects it once the entries are loaded.
     void showKey(const QString& key);
 
@@ -37,8 +28,8 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* buildBar();
-    QWidget* buildTable();
+    QLayout* buildBar();
+    QLayout* buildTable();
     QWidget* buildFoot();
     void fillCategories();
     void refresh();
@@ -69,7 +60,6 @@ private:
     QLineEdit* filterEdit_ = nullptr;
     QListWidget* categories_ = nullptr;
     DataTable* table_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
     EmptyState* emptyState_ = nullptr;
     QLabel* documentation_ = nullptr;
     ConfigValueEditor* valueEditor_ = nullptr;

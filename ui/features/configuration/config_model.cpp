@@ -3,6 +3,7 @@
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/status_pill.h"
 #include "ui/features/configuration/config_rules.h"
 
 #include <algorithm>
@@ -176,6 +177,11 @@ QVariant ConfigModel::data(const QModelIndex& index, int role) const {
     case Qt::ForegroundRole:
         if (isEdited && column != name) return style::colors().accent;
         return column == meaning || it->read_only ? QVariant(style::colors().textMuted) : QVariant();
+    case pillRole:
+        if (column != source) return {};
+        return pillValue(isEdited            ? style::colors().warning
+                         : isOverridden(*it) ? style::colors().info
+                                             : style::colors().neutral);
     case choicesRole:
         return choicesOf(*it);
     case editedRole:

@@ -1,12 +1,11 @@
 #pragma once
 // The Configuration page for all brokers (path {}) or one broker (path {"2"}). UI thread.
 
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 
 #include <map>
 
-class QComboBox;
 class QStackedWidget;
 
 namespace ui {
@@ -20,14 +19,13 @@ public:
 
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList& path) const override;
-    bool find() override;
 
 private:
     void listBrokers();
     void showResourceEditor(const QString& broker);
 
     ClusterContext& cluster_;
-    QComboBox* brokerCombo_ = nullptr;
+    Choice* brokerCombo_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     std::map<QString, ConfigEditor*> editors_; ///< By broker. Kept to preserve unsaved edits.
 };

@@ -2,19 +2,12 @@
 
 #include "kafka/capture/frames.h"
 #include "kafka/wire/api_table.h"
-#include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/core/widgets/hex_view.h"
 #include "ui/features/inspector/latency_bar.h"
 
 #include <QAbstractButton>
-#include <QBoxLayout>
 #include <QButtonGroup>
 #include <QHeaderView>
-#include <QSplitter>
 #include <QTreeWidget>
 
 namespace ui {
@@ -31,18 +24,15 @@ kafka::ErrorCode errorCodeOfField(const wire::Field& field) {
 } // namespace
 
 ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicName, QWidget* parent)
-    : Card(u" "_s, parent), topicName_(std::move(topicName)) {
-    clientLabel_ = new ElidedLabel(this);
-    fieldInfoLabel_ = new ElidedLabel(this);
-    for (QLabel* label : {clientLabel_, fieldInfoLabel_}) {
-        style::styleLabel(label, style::Text::body, style::Tone::muted);
-        label->setTextFormat(Qt::PlainText);
-    }
-    header()->addWidget(clientLabel_, 1000);
-    directionButtons_ = addSegments(*header(), {{0, tr("Request")}, {1, tr("Response")}}, 0, this);
+    : DetailPane(parent), topicName_(std::move(topicName)) {
+    fieldInfoLabel_ = makeSummary(this);
+    auto* directions = new QWidget(this);
+    auto* row = new QHBoxLayout(directions);
+    row->setContentsMargins(0, 0, 0, 0);
+    directionButtons_ = addSegments(*row, {{0, tr("Request")}, {1, tr("Response")}}, 0, this);
+    addActions({directions});
     latency_ = new LatencyBar(this);
-    auto* split = new QSplitter(this);
-    tree_ = new QTreeWidget(split);
+    tree_ = new QTreeWidget(this);
     tree_->setAccessibleName(tr("Fields"));
     tree_->setColumnCount(2);
     tree_->setHeaderHidden(true);
@@ -50,11 +40,9 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
     tree_->setIndentation(12);
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    hex_ = new HexView(split);
-    split->setChildrenCollapsible(false);
-    split->setSizes({1000, 1300});
+    hex_ = new HexView(this);
     body()->addWidget(latency_);
-    body()->addWidget(split, 1);
+    body()->addWidget(makeSplitter(Qt::Horizontal, tree_, 3, hex_, 4), 1);
     body()->addWidget(fieldInfoLabel_);
     connect(directionButtons_, &QButtonGroup::idClicked, this, &ExchangeDetail::showFrame);
     connect(tree_, &QTreeWidget::itemExpanded, this, &ExchangeDetail::fill);
@@ -66,11 +54,11 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
 void ExchangeDetail::set(api::Exchange exchange) {
     exchange_ = std::move(exchange);
     const api::ClientName& client = exchange_.client;
-    setTitle(u"%1 v%2"_s.arg(qt(wire::api_name(exchange_.api))).arg(exchange_.version));
     QStringList clientParts{qt(client.software + ' ' + client.version).trimmed(), qt(client.principal),
                             qt(client.listener), qt(exchange_.from)};
     clientParts.removeAll(QString());
-    clientLabel_->setText(clientParts.join(u" · "_s));
+    setHeading(u"%1 v%2"_s.arg(qt(wire::api_name(exchange_.api))).arg(exchange_.version),
+               clientParts.join(u" · "_s));
     latency_->set(exchange_.latency);
     showFrame();
 }

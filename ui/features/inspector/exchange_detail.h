@@ -4,10 +4,9 @@
 
 #include "api/commands/wire_commands.h"
 #include "kafka/wire/inspector.h"
-#include "ui/core/widgets/card.h"
+#include "ui/core/panes/page_parts.h"
 
 class QButtonGroup;
-class QLabel;
 class QTreeWidget;
 class QTreeWidgetItem;
 
@@ -16,7 +15,7 @@ namespace ui {
 class HexView;
 class LatencyBar;
 
-class ExchangeDetail : public Card {
+class ExchangeDetail : public DetailPane {
     Q_OBJECT
 public:
     /// `topicName` maps a base64 topic ID to its name, or to an empty string if unknown.
@@ -40,7 +39,7 @@ private:
     LatencyBar* latency_;
     QTreeWidget* tree_;
     HexView* hex_;
-    QLabel *clientLabel_, *fieldInfoLabel_;
+    QLabel* fieldInfoLabel_;
 };
 
 } // namespace ui

@@ -1,14 +1,7 @@
 #include "ui/features/inspector/log_segments_page.h"
 
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/filter_bar.h"
 
-#include <QDateTime>
-#include <QLineEdit>
 #include <QRegularExpressionValidator>
 #include <QSpinBox>
 
@@ -57,7 +50,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         segments_ = new TableCard(
             u"segments"_s, tr("Segments"),
             {{tr("Segment")}, {tr("Base offset"), true}, {tr("Size"), true}, {tr("Modified")}, {tr("State")}},
-            {230, 100, 90, 200, -120}, this),
+            this),
         1);
     notes_ = new QLabel(this);
     notes_->setWordWrap(true);
@@ -68,7 +61,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         if (files_.next_position > pageStarts_.back()) pageStarts_.push_back(files_.next_position);
         read(files_.segment, pageStarts_);
     });
-    offset_ = makeFilterLine(tr("Go to offset"), tr("Go to offset"), this);
+    offset_ = new FilterEdit(tr("Go to offset"), this);
     offset_->setObjectName(u"offset"_s);
     offset_->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{1,18}"_s), this));
     connect(offset_, &QLineEdit::returnPressed, this, [this] { seek(offset_->text().toLongLong()); });
@@ -87,7 +80,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
                                                 {tr("Producer"), true},
                                                 {tr("Sequence"), true},
                                                 {tr("Indexed by")}},
-                                               {130, 80, 60, -150, 75, 55, 200, 60, 60, 70, 95}, this),
+                                               this),
                       3);
 
     for (Choice* choice : {topic_, broker_})

@@ -5,11 +5,7 @@
 #include "api/commands/wire_commands.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/table_card.h"
 
-class QLabel;
-class QLineEdit;
 class QSpinBox;
 
 namespace ui {

@@ -4,21 +4,13 @@
 #include "kafka/capture/export.h"
 #include "kafka/wire/api_table.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/inspector/exchange_detail.h"
 #include "ui/features/inspector/latency_bar.h"
 #include "ui/features/inspector/rule_dialog.h"
 
 #include <QCheckBox>
-#include <QLineEdit>
-#include <QMenu>
 #include <QShortcut>
-#include <QSplitter>
 
 namespace ui {
 
@@ -38,7 +30,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
                     : api::FaultRule(),
                 window());
     });
-    export_ = makeButton(tr("Export…"), "exportWire", this, [this] { showExportMenu(); });
+    export_ = new MenuButton(tr("Export"), "exportWire", this, [this](QMenu& menu) { fillExportMenu(menu); });
     captureButton_ = makeButton({}, "tap", this, [this] { setCapturing(!leaseTimer_.isActive()); });
     QVBoxLayout* column =
         beginPage(this, tr("Wire inspector"), {}, {addRuleButton_, export_, captureButton_});
@@ -64,8 +56,10 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
 }
 
 QHBoxLayout* WirePage::buildFilters() {
-    client_ = makeFilterLine(tr("Client"), tr("Filter by client"), this);
-    topic_ = makeFilterLine(tr("Topic"), tr("Filter by topic"), this);
+    client_ = new FilterEdit(tr("Filter by client"), this);
+    topic_ = new FilterEdit(tr("Filter by topic"), this);
+    client_->setPlaceholderText(tr("Client"));
+    topic_->setPlaceholderText(tr("Topic"));
     api_ = new Choice(tr("Request"), Choice::Items{{tr("All requests"), -1}} + apiItems(), this);
     broker_ = new Choice(tr("Broker"), {}, this);
     errorsOnly_ = new QCheckBox(tr("Errors"), this);
@@ -89,8 +83,6 @@ QHBoxLayout* WirePage::buildFilters() {
 }
 
 QWidget* WirePage::buildBody() {
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
     list_ = new TableCard(u"wire"_s, tr("Requests"),
                           {{tr("Time")},
                            {tr("Client")},
@@ -101,26 +93,24 @@ QWidget* WirePage::buildBody() {
                            {tr("Out"), true},
                            {tr("Latency"), true},
                            {tr("Outcome")}},
-                          {110, 140, 50, 130, 110, 75, 75, 80, -130}, split);
+                          this);
     const auto topicName = [this](const std::string& id) {
         for (const auto& [key, row] : cluster_.bridge().topics())
             if (row.id.text() == id) return qt(key.name);
         return QString();
     };
-    detail_ = new ExchangeDetail(topicName, split);
-    detail_->header()->addWidget(
-        follow_ = makeButton(tr("Trace"), "followRecords", this, [this] { traceRecords(); }));
-    QPushButton* close = makeButton(tr("Back to live"), "backToLive", this, [this] { poller_->restart(); });
+    detail_ = new ExchangeDetail(topicName, this);
+    follow_ = makeButton(tr("Trace"), "followRecords", this, [this] { traceRecords(); });
+    QPushButton* close =
+        makeLinkButton(tr("Back to live"), "backToLive", this, [this] { poller_->restart(); });
     close->setToolTip(tr("The list is paused while a request is selected (Esc)"));
-    style::setKind(close, "link"_L1);
-    detail_->header()->addWidget(close);
-    split->setSizes({2000, 3000});
+    detail_->addActions({follow_, close});
     detail_->hide();
     new QShortcut(Qt::Key_Escape, this, close, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
     connect(list_, &TableCard::selectionChanged, this, &WirePage::onSelectionChanged);
     connect(&list_->table(), &DataTable::rowActivated, follow_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, captureButton_, &QPushButton::click);
-    return split;
+    return makeSplitter(Qt::Vertical, list_, 2, detail_, 3);
 }
 
 void WirePage::open(const QStringList& path) {
@@ -132,12 +122,6 @@ void WirePage::open(const QStringList& path) {
     Navigator& navigator = cluster_.navigator();
     if (const Location at = navigator.current(); at.page == "wire"_L1)
         navigator.replace({at.cluster, at.page, {}});
-}
-
-bool WirePage::find() {
-    client_->setFocus();
-    client_->selectAll();
-    return true;
 }
 
 api::ReadWire WirePage::filters() const {
@@ -282,17 +266,15 @@ void WirePage::traceRecords() {
         });
 }
 
-void WirePage::showExportMenu() {
-    auto* menu = new QMenu(this);
-    menu->addAction(tr("Export as JSON lines…"), this, [this] {
+void WirePage::fillExportMenu(QMenu& menu) {
+    menu.addAction(tr("Export as JSON lines…"), this, [this] {
         std::string text;
         for (const api::Exchange& it : exchanges_) text += capture::json_line(it);
         saveAs(this, u"wire.jsonl"_s, QByteArray::fromStdString(text), true);
     });
-    menu->addAction(tr("Export for Wireshark (pcap)…"), this, [this] {
+    menu.addAction(tr("Export for Wireshark (pcap)…"), this, [this] {
         saveAs(this, u"wire.pcap"_s, QByteArray::fromStdString(capture::pcap(exchanges_)), true);
     });
-    popUp(menu, export_->mapToGlobal(export_->rect().bottomLeft()));
 }
 
 } // namespace ui

@@ -6,11 +6,8 @@
 #include "api/commands/wire_commands.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/table_card.h"
 
 class QCheckBox;
-class QLineEdit;
 
 namespace ui {
 
@@ -22,7 +19,6 @@ public:
     explicit WirePage(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList&) const override { return {}; }
-    bool find() override;
 
 private:
     QHBoxLayout* buildFilters();
@@ -33,7 +29,7 @@ private:
     void onResponse(const api::WireResponse& response);
     void onSelectionChanged();
     void traceRecords();
-    void showExportMenu();
+    void fillExportMenu(QMenu& menu);
     void refreshActions();
     const api::Exchange* selected() const;
     /// `way` is the Produce request being traced, or null.

@@ -1,11 +1,6 @@
 #include "ui/features/pipelines/s3_page.h"
 
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
 #include "ui/features/components/log_view.h"
@@ -13,9 +8,7 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QLineEdit>
 #include <QShortcut>
-#include <QSplitter>
 
 namespace ui {
 
@@ -45,37 +38,22 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     location_ = new ElidedLabel(Qt::ElideMiddle, this);
     location_->setObjectName(u"s3Location"_s);
     more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
-    filter_ = makeFilterLine(tr("Filter (Ctrl+F)"), tr("Filter the objects"), this);
-    column->addLayout(lineOf({up_, location_}, {more_, filter_}));
-    auto* splitter = new QSplitter(Qt::Vertical, this);
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
-                                              {{tr("Name")}, {tr("Size"), true}, {tr("Last modified")}},
-                                              {-300, 90, 140}, splitter));
-    splitter->addWidget(buildPreview());
-    splitter->setSizes({1000, 1000});
-    column->addWidget(splitter, 1);
-    connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
+    filter_ = new FilterEdit(tr("Filter objects"), this);
+    column->addLayout(filterBar(filter_, {up_, location_}, {more_}));
+    list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
+                          {{tr("Name")}, {tr("Size"), true}, {tr("Last modified")}}, this);
+    list_->setFilter(filter_);
+    preview_ = new DetailPane(this);
+    preview_->body()->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
+    previewText_->setObjectName(u"objectPreview"_s);
+    column->addWidget(makeSplitter(Qt::Vertical, list_, 1, preview_, 1), 1);
+
     connect(list_, &TableCard::selectionChanged, this, &S3Page::onSelectionChanged);
     connect(&list_->table(), &DataTable::rowActivated, this, &S3Page::activate);
     connect(new QShortcut(Qt::Key_Backspace, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
             &QShortcut::activated, up_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, this,
             [this] { promptInstall(cluster_, this, awsEmulatorComponent, {}, [this] { reload(); }); });
-}
-
-QWidget* S3Page::buildPreview() {
-    preview_ = new QWidget(this);
-    previewTitle_ = new ElidedLabel(Qt::ElideMiddle, preview_);
-    previewNote_ = new QLabel(preview_);
-    style::styleLabel(previewTitle_, style::Text::strong);
-    style::styleLabel(previewNote_, style::Text::caption, style::Tone::muted);
-    auto* column = new QVBoxLayout(preview_);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->addLayout(lineOf({previewTitle_}, {previewNote_}));
-    column->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
-    previewText_->setObjectName(u"objectPreview"_s);
-    return preview_;
 }
 
 void S3Page::open(const QStringList& path) {
@@ -88,12 +66,6 @@ void S3Page::open(const QStringList& path) {
     filter_->clear();
     objectKey_ = key == folder_ ? QString() : key;
     reload();
-}
-
-bool S3Page::find() {
-    filter_->setFocus();
-    filter_->selectAll();
-    return true;
 }
 
 void S3Page::reload() {
@@ -154,9 +126,7 @@ void S3Page::addLines(const aws::riparium::ObjectList& response) {
 
 void S3Page::showLines() {
     more_->setVisible(!nextToken_.isEmpty());
-    if (!lines_.empty())
-        list_->empty().set(u"search"_s, tr("No matching names"), {}, {});
-    else if (bucket_.isEmpty())
+    if (bucket_.isEmpty())
         list_->empty().set(
             u"folder"_s, tr("No buckets"),
             tr("Create a Firehose stream on the Lambda and Firehose page, or a bucket with the AWS CLI."),
@@ -189,8 +159,7 @@ void S3Page::showObject(const QString& key) {
     enableUnless(copy_,
                  bucket_.isEmpty() && list_->key().isEmpty() ? tr("Select a bucket first.") : QString());
     if (key.isEmpty()) return;
-    previewTitle_->setText(key.mid(folder_.size()));
-    previewNote_->clear();
+    preview_->setHeading(key.mid(folder_.size()));
     previewText_->clear();
     previewText_->setPlaceholderText(tr("Loading…"));
     const auto show = [this, bucket = bucket_, key](const QString& placeholder,
@@ -203,7 +172,8 @@ void S3Page::showObject(const QString& key) {
                                                   "program.")
                                              : placeholder);
         previewText_->setPlainText(isBinary ? QString() : text);
-        previewNote_->setText(*response.truncated ? tr("Only the beginning is shown") : QString());
+        preview_->setHeading(key.mid(folder_.size()),
+                             *response.truncated ? tr("Only the beginning is shown") : QString());
     };
     cluster_.account().call(
         aws::riparium::GetObjectPreview{bucket_.toStdString(), key.toStdString()}, this,

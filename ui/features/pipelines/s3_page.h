@@ -5,10 +5,6 @@
 #include "aws/types/riparium.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/table_card.h"
-
-class QLabel;
-class QLineEdit;
 
 namespace ui {
 
@@ -19,10 +15,8 @@ class S3Page : public Page {
 public:
     explicit S3Page(ClusterContext& cluster, QWidget* parent = nullptr);
     void open(const QStringList& path) override;
-    bool find() override;
 
 private:
-    QWidget* buildPreview();
     void reload();
     /// Appends the buckets, or one page of the folder's entries.
     void list();
@@ -47,8 +41,8 @@ private:
     Banner* banner_;
     TableCard* list_;
     QLineEdit* filter_;
-    QLabel *location_, *previewTitle_, *previewNote_;
-    QWidget* preview_;
+    QLabel* location_;
+    DetailPane* preview_;
     LogTextView* previewText_;
     QPushButton *up_, *more_, *copy_, *save_;
 };

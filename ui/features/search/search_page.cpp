@@ -2,18 +2,11 @@
 
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/records/scan_bar.h"
 #include "ui/features/search/topic_picker.h"
 
-#include <QDateTime>
 #include <QProgressBar>
 #include <QShortcut>
-#include <QSplitter>
 
 namespace ui {
 
@@ -26,15 +19,8 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     bar_ = new ScanBar(&settings_, this);
     bar_->enableMultiTopicMode();
     warnings_ = new Banner(this);
-    warnings_->hide();
     picker_ = new TopicPicker(cluster_.bridge(), this);
-    auto* split = new QSplitter(this);
-    split->setChildrenCollapsible(false);
-    split->setHandleWidth(8);
-    split->addWidget(picker_);
-    split->addWidget(buildResults());
-    split->setStretchFactor(1, 1);
-    split->setSizes({fontMetrics().averageCharWidth() * 26, width()});
+    QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 3);
     QVBoxLayout* column = beginPage(this, tr("Search records"), {}, {});
     column->addWidget(bar_);
     column->addWidget(warnings_);
@@ -43,13 +29,8 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
 
     connect(bar_, &ScanBar::readRequested, this, &SearchPage::start);
     connect(bar_, &ScanBar::stopRequested, search_, &TopicSearch::cancel);
-    const auto addShortcut = [this](Qt::Key key, const auto& run) {
-        auto* shortcut = new QShortcut(key, this);
-        shortcut->setContext(Qt::WidgetWithChildrenShortcut);
-        connect(shortcut, &QShortcut::activated, this, run);
-    };
-    addShortcut(Qt::Key_F5, [this] { start(); });
-    addShortcut(Qt::Key_Escape, [this] { search_->cancel(); });
+    new QShortcut(Qt::Key_F5, this, this, &SearchPage::start, Qt::WidgetWithChildrenShortcut);
+    new QShortcut(Qt::Key_Escape, this, search_, &TopicSearch::cancel, Qt::WidgetWithChildrenShortcut);
     connect(picker_, &TopicPicker::changed, this, &SearchPage::refreshBar);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SearchPage::refreshBar);
     // The table is rebuilt as a whole, so a running search updates it only a few times a second.
@@ -78,10 +59,7 @@ QWidget* SearchPage::buildResults() {
                            {tr("Time")},
                            {tr("Key")},
                            {tr("Value")}},
-                          {100, 70, 76, 104, 100, -140}, results);
-    constexpr int offsetColumn = 2, timeColumn = 3, maxCharacters = 30;
-    hits_->table().fit(timeColumn, format::clockTime(0));
-    for (const int growing : {offsetColumn, timeColumn}) hits_->table().growWithCells(growing, maxCharacters);
+                          results);
     status_ = new ElidedLabel(results);
     status_->setObjectName(u"searchStatus"_s);
     style::setTone(status_, style::Tone::muted);
@@ -91,16 +69,9 @@ QWidget* SearchPage::buildResults() {
     progress_->setTextVisible(false);
     progress_->setFixedWidth(120);
     open_ = makeButton(tr("Open record"), "openRecord", results, [this] { openHit(); });
-    auto* foot = new QHBoxLayout;
-    foot->setSpacing(8);
-    foot->addWidget(progress_);
-    foot->addWidget(status_, 1);
-    foot->addWidget(open_);
-    auto* column = new QVBoxLayout(results);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    QVBoxLayout* column = beginColumn(results);
     column->addWidget(hits_, 1);
-    column->addLayout(foot);
+    column->addLayout(lineOf({progress_, status_}, {open_}));
     connect(&hits_->table(), &DataTable::rowActivated, this, &SearchPage::openHit);
     connect(hits_, &TableCard::selectionChanged, this, &SearchPage::refreshBar);
     return results;

@@ -1,13 +1,6 @@
 #include "ui/features/search/topic_picker.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/filter_bar.h"
-
-#include <QLineEdit>
 
 namespace ui {
 
@@ -17,7 +10,8 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     : QWidget(parent), bridge_(bridge), model_({{tr("Topics")}}) {
     filtered_.setSourceModel(&model_);
     filtered_.setFilterCaseSensitivity(Qt::CaseInsensitive);
-    QLineEdit* filter = makeFilterLine(tr("Filter topics"), tr("Filter topics"), this);
+    QLineEdit* filter = new FilterEdit(tr("Filter topics"), this);
+    filter->setPlaceholderText(filter->accessibleName());
     filterLine_ = filter;
     filter->setMinimumWidth(1);
     auto* card = new Card(this);
@@ -26,15 +20,12 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     table->setAccessibleName(tr("Topics to search"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table->setTextElideMode(Qt::ElideMiddle);
-    table->setUp(&checked_, {-100}, false);
+    table->setUp(&checked_, false);
     checked_.toggleOnSpace(*table);
     card->body()->addWidget(table);
-    auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
-    auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
-    for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    auto* all = makeLinkButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
+    auto* none = makeLinkButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(filter);
     column->addWidget(card, 1);
     column->addLayout(lineOf({all, none}, {}));

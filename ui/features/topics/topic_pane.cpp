@@ -181,8 +181,7 @@ void TopicPane::refresh() {
 bool TopicPane::find() {
     if (topic_.isEmpty()) return false;
     if (tabs_->currentWidget() == records_) return records_->find();
-    if (tabs_->currentWidget() == config_) return config_->find();
-    return false;
+    return Page::find();
 }
 
 } // namespace ui

@@ -4,6 +4,7 @@
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/layouts.h"
 
 #include <QCoreApplication>
 #include <QDialog>
@@ -48,8 +49,8 @@ void showAbout(QWidget* over) {
     QDialog* dialog = makeInfoDialog(u"about"_s, About::tr("About Riparium"), over, column);
     auto* icon = new QLabel(dialog);
     icon->setPixmap(style::applicationIcon().pixmap(64, 64));
-    auto* title = new QLabel(u"Riparium %1"_s.arg(QCoreApplication::applicationVersion()), dialog);
-    style::styleLabel(title, style::Text::headline);
+    auto* title = makeLabel(u"Riparium %1"_s.arg(QCoreApplication::applicationVersion()), dialog,
+                            style::Text::headline);
     auto* text =
         new QLabel(About::tr("A multi-AZ, Kafka-compatible cluster that runs in this process. Any Kafka "
                              "client on this machine can connect to it.\n\nFree software: GNU General Public "
@@ -70,8 +71,7 @@ void showAbout(QWidget* over) {
         parts->addWidget(label, place / 3, place % 3);
         ++place;
     }
-    auto* built = new QLabel(About::tr("Built with"), dialog);
-    style::styleLabel(built, style::Text::strong);
+    auto* built = makeLabel(About::tr("Built with"), dialog, style::Text::strong);
     column->addWidget(built);
     column->addLayout(parts);
     column->addStretch(1);
@@ -87,8 +87,8 @@ void showShortcuts(const PaneRegistry& registry, QWidget* over) {
     int row = 0;
     const auto line = [&](const QString& title, const QKeySequence& keys) {
         if (keys.isEmpty()) return;
-        auto* key = new QLabel(keys.toString(QKeySequence::NativeText), dialog);
-        style::styleLabel(key, style::Text::mono, style::Tone::muted);
+        auto* key =
+            makeLabel(keys.toString(QKeySequence::NativeText), dialog, style::Text::mono, style::Tone::muted);
         grid->addWidget(new QLabel(title, dialog), row, 0);
         grid->addWidget(key, row++, 1);
     };

@@ -1,6 +1,7 @@
 #include "ui/shell/help/fidelity_page.h"
 
 #include "ui/core/widgets/filter_bar.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/help/guide_browser.h"
 
 #include <QLineEdit>
@@ -12,23 +13,15 @@ using namespace Qt::StringLiterals;
 
 FidelityPage::FidelityPage(QWidget* parent)
     : Page(parent), text_(new GuideBrowser(this)),
-      searchLine_(makeFilterLine(tr("Find a request, setting or client"), tr("Find in this page"), this)) {
+      searchLine_(new FilterEdit(tr("Find in this page"), this)) {
     text_->display(resolveGuideLink(guideIndex().file, u"../../engine/FIDELITY.md"_s));
     text_->setAccessibleName(tr("Compatibility with Kafka"));
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
+    QVBoxLayout* column = beginColumn(this);
     column->addWidget(searchLine_);
     column->addWidget(text_, 1);
     connect(searchLine_, &QLineEdit::textChanged, this, [this] { search(false); });
     connect(searchLine_, &QLineEdit::returnPressed, this, [this] { search(true); });
-}
-
-bool FidelityPage::find() {
-    searchLine_->setFocus();
-    searchLine_->selectAll();
-    return true;
 }
 
 void FidelityPage::search(bool next) {

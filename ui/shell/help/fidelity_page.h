@@ -14,7 +14,6 @@ class FidelityPage : public Page {
     Q_OBJECT
 public:
     explicit FidelityPage(QWidget* parent);
-    bool find() override;
 
 private:
     /// Selects the next match, wrapping around at the end.

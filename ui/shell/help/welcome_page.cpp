@@ -1,23 +1,13 @@
 #include "ui/shell/help/welcome_page.h"
 
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/painting.h"
 
 #include <QAbstractButton>
-#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QMenu>
 #include <QPainter>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QVBoxLayout>
 #include <utility>
 
 namespace ui {
@@ -91,34 +81,24 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
                          QWidget* parent)
     : Page(parent), recent_(recent), stateLabelOf_(std::move(stateOf)) {
     auto* content = new QWidget;
-    content->setProperty("ground", u"none"_s);
     auto* icon = new QLabel(content);
     icon->setPixmap(style::applicationIcon().pixmap(QSize(72, 72), devicePixelRatioF()));
-    auto* title = new QLabel(tr("A Kafka cluster on your desktop"), content);
-    style::styleLabel(title, style::Text::display);
+    auto* title = makeLabel(tr("A Kafka cluster on your desktop"), content, style::Text::display);
     auto* message =
-        new QLabel(tr("Lay out availability zones and brokers, start them here, and connect any Kafka "
-                      "client on this machine."),
-                   content);
-    style::setTone(message, style::Tone::muted);
-    message->setWordWrap(true);
-    auto* make = new QPushButton(tr("New cluster…"), content);
-    auto* open = new QPushButton(tr("Open…"), content);
-    style::setKind(make, "primary"_L1);
-    make->setObjectName(u"welcomeNew"_s);
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(make);
-    buttons->addWidget(open);
-    buttons->addWidget(makeButton(tr("Add external cluster…"), "welcomeAddExternal", content,
-                                  [this] { emit addExternalClicked(); }));
-    buttons->addStretch(1);
-    caption_ = new QLabel(tr("Recent clusters"), content);
-    style::styleLabel(caption_, style::Text::title);
+        makeNote(tr("Lay out availability zones and brokers, start them here, and connect any Kafka "
+                    "client on this machine."),
+                 content);
+    QHBoxLayout* buttons =
+        lineOf({makePrimaryButton(tr("New cluster…"), "welcomeNew", content, [this] { emit newClicked(); }),
+                makeButton(tr("Open…"), "welcomeOpen", content, [this] { emit openClicked(); }),
+                makeButton(tr("Add external cluster…"), "welcomeAddExternal", content,
+                           [this] { emit addExternalClicked(); })},
+               {});
+    caption_ = makeLabel(tr("Recent clusters"), content, style::Text::title);
     list_ = new QWidget(content);
     (new QVBoxLayout(list_))->setContentsMargins(0, 0, 0, 0);
-    auto* hint = new QLabel(tr("A .riparium file can also be dropped here."), content);
-    style::styleLabel(hint, style::Text::caption, style::Tone::muted);
+    auto* hint = makeLabel(tr("A .riparium file can also be dropped here."), content, style::Text::caption,
+                           style::Tone::muted);
 
     auto* column = new QVBoxLayout;
     column->setSpacing(8);
@@ -139,17 +119,8 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     centre->addStretch(1);
     centre->addLayout(column, 3);
     centre->addStretch(1);
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    auto* page = new QVBoxLayout(this);
-    page->setContentsMargins(0, 0, 0, 0);
-    page->addWidget(scroll);
+    beginColumn(this)->addWidget(makeScrollArea(content, this));
 
-    connect(make, &QPushButton::clicked, this, &WelcomePage::newClicked);
-    connect(open, &QPushButton::clicked, this, &WelcomePage::openClicked);
     connect(&recent_, &RecentClusters::changed, this, &WelcomePage::refresh);
     refresh();
 }
@@ -172,16 +143,12 @@ void WelcomePage::refresh() {
     for (const RecentCluster& recent : recent_.all()) {
         auto* line = new RecentClusterRow(recent, stateLabelOf_(recent.document), list_);
         list_->layout()->addWidget(line);
-        line->setContextMenuPolicy(Qt::CustomContextMenu);
         connect(line, &QAbstractButton::clicked, this,
                 [this, document = recent.document] { emit recentClusterClicked(document); });
-        connect(line, &QWidget::customContextMenuRequested, this,
-                [this, line, document = recent.document](QPoint at) {
-                    auto* menu = new QMenu(this);
-                    menu->addAction(tr("Remove from list (keeps the file)"), this,
-                                    [this, document] { recent_.forget(document); });
-                    popUp(menu, line->mapToGlobal(at));
-                });
+        setContextMenu(line, [this, document = recent.document](QMenu& menu) {
+            menu.addAction(tr("Remove from list (keeps the file)"), this,
+                           [this, document] { recent_.forget(document); });
+        });
     }
     caption_->setVisible(!recent_.all().empty());
     list_->setVisible(!recent_.all().empty());

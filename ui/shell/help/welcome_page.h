@@ -6,7 +6,6 @@
 
 #include <functional>
 
-class QGridLayout;
 class QLabel;
 class QVBoxLayout;
 
