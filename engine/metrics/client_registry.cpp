@@ -11,9 +11,20 @@ constexpr std::int64_t rebalance_storm_count = 6, many_batches = 500, tiny_bytes
 /// Clients pick a bootstrap address at random. With three addresses, five equal picks have a 1 in 81 chance.
 constexpr std::int32_t min_same_bootstraps = 5;
 
+std::pair<std::string, std::string> denial_key(const std::string& id, const std::string& principal) {
+    return {id.substr(0, ClientSample::max_name_bytes), principal.substr(0, ClientSample::max_name_bytes)};
+}
+
+api::ClientHealth with_start_time(api::ClientHealth health, const api::ClientHealth& before,
+                                  std::int64_t now_ms) {
+    health.since_ms = health.cause == before.cause && before.since_ms > 0 ? before.since_ms : now_ms;
+    return health;
+}
+
 } // namespace
 
 void ClientRegistry::take(const Sample& sample) {
+    std::set<const TrackedClient*> connected;
     for (const auto& [name, use] : sample.clients) {
         if (clients_.size() >= max_clients && !clients_.contains(name)) {
             const auto oldest =
@@ -23,6 +34,9 @@ void ClientRegistry::take(const Sample& sample) {
         }
         TrackedClient& client = clients_[name];
         client.seen = current_tick_;
+        client.history.add(current_tick_, use);
+        client.history.set_connected(sample.broker, true, conditions_);
+        if (use.connections > 0) connected.insert(&client);
         api::Client& sum = client.gathered;
         if (use.connections > 0) sum.brokers.push_back(sample.broker);
         sum.connections += use.connections;
@@ -46,6 +60,18 @@ void ClientRegistry::take(const Sample& sample) {
         client.auto_commit_group = use.auto_commit_group;
         client.auto_commit_tick = current_tick_;
     }
+    for (auto& [name, client] : clients_)
+        if (!connected.contains(&client)) client.history.set_connected(sample.broker, false, conditions_);
+}
+
+void ClientRegistry::take(const api::AccessRefused& denial) {
+    if (denial.client_id.empty() && denial.principal.empty()) return; // The client is not identified.
+    const DenialKey key = denial_key(denial.client_id, denial.principal);
+    if (denied_.size() >= max_clients && !denied_.contains(key))
+        denied_.erase(std::ranges::min_element(denied_, {}, [](const auto& one) {
+            return std::pair(one.second.is_tracked, one.second.history.counter.last_tick());
+        }));
+    denied_[key].history.add(current_tick_, denial);
 }
 
 void ClientRegistry::take(const api::GroupRebalanced& event) {
@@ -88,21 +114,85 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
     });
 }
 
-void ClientRegistry::tick(const std::vector<api::Point>& points, std::size_t brokers, std::int64_t now_ms) {
+void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
+                                       const ClusterSnapshot& cluster) {
+    conditions_.unreachable_brokers = cluster.unreachable_brokers;
+    if (cluster.maintenance || !cluster.reassigning.empty())
+        conditions_.planned_until = current_tick_ + api::Occurrences::window_s;
+    std::erase_if(conditions_.outages, [&](const auto& one) { return !cluster.outages.contains(one.first); });
+    for (const auto& [topic, outage] : cluster.outages)
+        conditions_.outages.try_emplace(topic, outage, current_tick_).first->second.first = outage;
+
+    struct Progress {
+        double lag = 0;
+        bool fetched = false;
+    };
+    std::map<std::string, Progress> active;
+    for (const auto& [name, client] : clients_)
+        for (const std::string& group : client.history.groups(current_tick_))
+            active[group].fetched |= client.history.fetched_in(current_tick_);
+    for (const auto& [series, value] : points)
+        if (series.metric == "SumOffsetLag" && active.contains(series.group))
+            active[series.group].lag += value;
+    std::erase_if(conditions_.groups, [&](const auto& one) { return !active.contains(one.first); });
+    for (const api::GroupRow& row : cluster.groups)
+        if (const auto it = active.find(row.id); it != active.end())
+            conditions_.groups[row.id].add(current_tick_, row, static_cast<std::int64_t>(it->second.lag),
+                                           it->second.fetched);
+}
+
+api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const TrackedClient& client,
+                                        std::int64_t now_ms) {
+    const auto denied = denied_.find(denial_key(name.id, name.principal));
+    if (denied != denied_.end()) denied->second.is_tracked = true;
+    api::ClientEvidence evidence = client.history.evidence(
+        current_tick_, conditions_, denied == denied_.end() ? nullptr : &denied->second.history);
+    // The window and ripariumctl send single requests, and show their errors themselves.
+    if (name.id == "riparium" && name.software == "riparium") evidence = {.connected = evidence.connected};
+    return with_start_time(api::health_of(evidence), client.published.health, now_ms);
+}
+
+/// Lists the clients that never got past authentication.
+void ClientRegistry::judge_denied_clients(std::int64_t now_ms) {
+    std::size_t count = 0;
+    for (auto& [key, client] : denied_) {
+        const api::AccessRefused& denial = client.history.latest;
+        if (client.history.counter.last_tick() == current_tick_) client.seen_ms = now_ms;
+        const api::Client before = std::exchange(client.listed, {}).value_or(api::Client());
+        // A client that was denied an operation has authenticated, so a sample will report it.
+        if (client.is_tracked || denial.operation || ++count > max_denied_clients) continue;
+        const api::ClientHealth health = api::health_of(
+            {.connected = false, .denial = denial, .denials = client.history.counter.at(current_tick_)});
+        client.listed = api::Client{.name = {.id = denial.client_id, .principal = denial.principal},
+                                    .seen_ms = client.seen_ms,
+                                    .health = with_start_time(health, before.health, now_ms)};
+    }
+}
+
+void ClientRegistry::tick(const std::vector<api::Point>& points, const ClusterSnapshot& cluster,
+                          std::int64_t now_ms) {
+    update_conditions(points, cluster);
+    for (auto& [key, client] : denied_) client.is_tracked = false;
     for (auto& [name, client] : clients_) {
         if (client.seen == current_tick_) {
             // Riparium's own clients are exempt.
-            if (name.software != "riparium") detect_problems(client, points, brokers);
+            if (name.software != "riparium") detect_problems(client, points, cluster.brokers.size());
             client.gathered.seen_ms = now_ms;
         }
         if (current_tick_ % 5 == 0) client.batches = client.batch_bytes = 0;
         client.first_contact = base::Instant::max();
+        client.gathered.groups = client.history.groups(current_tick_);
+        client.gathered.health = judge(name, client, now_ms);
         client.published = std::exchange(client.gathered,
                                          {.rack = client.gathered.rack, .seen_ms = client.gathered.seen_ms});
     }
+    judge_denied_clients(now_ms);
     ++current_tick_;
     std::erase_if(clients_,
                   [this](const auto& one) { return current_tick_ - one.second.seen > client_retention_s; });
+    std::erase_if(denied_, [this](const auto& one) {
+        return current_tick_ - one.second.history.counter.last_tick() > client_retention_s;
+    });
     while (!rebalances_.empty() && current_tick_ - rebalances_.front().first > 60) rebalances_.pop_front();
 }
 
@@ -114,6 +204,8 @@ std::vector<api::Client> ClientRegistry::clients() const {
         std::ranges::sort(published.brokers);
         for (const auto& [kind, finding] : client.findings) published.findings.push_back(finding.first);
     }
+    for (const auto& [key, client] : denied_)
+        if (client.listed) all.push_back(*client.listed);
     return all;
 }
 

@@ -1,10 +1,11 @@
-// Merges the clients of all brokers into one list and detects configuration problems. Each call of tick()
-// advances time by a second. One thread. Source: MSK's best practices for Apache Kafka clients.
+// Merges the clients of all brokers into one list, judges their health and detects configuration problems.
+// Each call of tick() advances time by a second. One thread. Source: MSK's best practices for Apache Kafka
+// clients.
 #pragma once
 
 #include "api/commands/metric_commands.h"
 #include "api/events/group_events.h"
-#include "metrics/sample.h"
+#include "metrics/client_evidence.h"
 
 #include <deque>
 
@@ -13,16 +14,20 @@ namespace metrics {
 class ClientRegistry {
 public:
     static constexpr std::size_t max_clients = 1000;
+    /// The most clients that are listed only because they were denied.
+    static constexpr std::size_t max_denied_clients = 100;
 
     void take(const Sample& reading);
     void take(const api::GroupRebalanced& event);
+    void take(const api::AccessRefused& denial);
     /// Call once per second. `points` supplies the lag of groups.
-    void tick(const std::vector<api::Point>& points, std::size_t brokers, std::int64_t now_ms);
+    void tick(const std::vector<api::Point>& points, const ClusterSnapshot& cluster, std::int64_t now_ms);
     std::vector<api::Client> clients() const;
 
 private:
     struct TrackedClient {
         api::Client published, gathered;
+        ClientHistory history;
         std::int64_t seen = 0;                              ///< The tick at which it was last seen.
         base::Instant first_contact = base::Instant::max(); ///< The earliest of this second's connections.
         std::int32_t first_broker = 0, usual_broker = 0, bootstraps = 0;
@@ -32,6 +37,18 @@ private:
         /// Each finding, with the tick at which it was last detected.
         std::map<api::ClientFinding::Kind, std::pair<api::ClientFinding, std::int64_t>> findings;
     };
+    /// Denials name no client software, so they are kept apart from the clients.
+    struct DeniedClient {
+        DenialHistory history;
+        std::optional<api::Client> listed; ///< Set if no broker has reported such a client.
+        std::int64_t seen_ms = 0;
+        bool is_tracked = false;
+    };
+    using DenialKey = std::pair<std::string, std::string>; ///< The client ID and the principal.
+
+    void update_conditions(const std::vector<api::Point>& points, const ClusterSnapshot& cluster);
+    api::ClientHealth judge(const api::ClientName& name, const TrackedClient& client, std::int64_t now_ms);
+    void judge_denied_clients(std::int64_t now_ms);
     void add_finding(TrackedClient& client, const api::ClientFinding& finding) const {
         client.findings[finding.kind] = {finding, current_tick_};
     }
@@ -39,6 +56,8 @@ private:
                          std::size_t brokers) const;
 
     std::map<api::ClientName, TrackedClient> clients_;
+    std::map<DenialKey, DeniedClient> denied_;
+    ClusterConditions conditions_;
     std::deque<std::pair<std::int64_t, std::string>> rebalances_; ///< Tick and group, last minute only.
     std::int64_t current_tick_ = 0;
 };

@@ -23,6 +23,14 @@ struct MachineStats {
     std::int64_t disk_used = 0, disk_free = 0; ///< The data folder's file system.
 };
 
+/// The partitions of a topic that cannot respond to clients.
+struct TopicOutage {
+    std::int64_t offline = 0;     ///< Those without a reachable leader.
+    std::int64_t writes_wait = 0; ///< Those whose writes with acks=all wait for an unreachable replica.
+    std::int32_t broker = -1;     ///< An unreachable broker that holds one of them, or -1.
+    std::string cut_az;           ///< That broker's AZ, if it is cut off.
+};
+
 /// Cluster-wide state that no single broker has.
 struct ClusterSnapshot {
     bool controller_is_active = false;
@@ -33,6 +41,9 @@ struct ClusterSnapshot {
     std::map<std::int32_t, std::int64_t> reassigning; ///< Partitions that are being reassigned, by leader.
     /// Of the partitions in `groups`. They stay known while a partition has no leader.
     std::map<api::PartitionKey, std::int64_t> high_watermarks;
+    std::vector<std::int32_t> unreachable_brokers; ///< Those that do not respond to clients.
+    std::map<std::string, TopicOutage> outages;    ///< By topic.
+    bool maintenance = false;                      ///< A rolling restart is in progress.
 };
 
 struct BrokerMetrics {

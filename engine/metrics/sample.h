@@ -112,6 +112,8 @@ struct ClientSample {
     base::Instant since{}; ///< When it connected.
     std::int64_t requests = 0, batches = 0, bytes_in = 0, bytes_out = 0;
     std::int32_t throttle_ms = 0;
+    std::int64_t misdirected = 0;          ///< Partitions for which it sent a request with stale metadata.
+    std::string unknown_topic;             ///< A topic that it looked up and that does not exist.
     std::optional<std::int16_t> weak_acks; ///< Set if the client produced with acks=0 or acks=1.
     std::optional<std::int16_t> produce_version, fetch_version;
     std::string rack;

@@ -296,11 +296,30 @@ void add_service_problems(const ServiceStatus& service, std::vector<Problem>& pr
                             .service = service.id});
 }
 
+/// Lists the worst clients, and among equals those that have been unhealthy for longest.
+void add_client_problems(std::span<const Client> clients, std::vector<Problem>& problems) {
+    std::vector<const Client*> unhealthy;
+    for (const Client& client : clients)
+        if (client.health.state > ClientState::healthy) unhealthy.push_back(&client);
+    std::ranges::stable_sort(unhealthy, std::greater(), [](const Client* it) {
+        return std::pair(it->health.state, -it->health.since_ms);
+    });
+    const std::size_t listed = std::min(unhealthy.size(), max_client_problems);
+    for (const Client* client : std::span(unhealthy).first(listed))
+        problems.push_back(
+            {.kind = ProblemKind::client_unhealthy,
+             .severity = client->health.state == ClientState::failing ? Severity::bad : Severity::warning,
+             .since_ms = client->health.since_ms,
+             .client = *client});
+    if (listed > 0) problems.back().total = static_cast<std::int32_t>(unhealthy.size() - listed);
+}
+
 } // namespace
 
-std::vector<Problem> problems_of(const RowStore& rows) {
+std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients) {
     std::vector<Problem> problems;
     if (rows.cluster.state != ClusterState::running) return problems;
+    add_client_problems(clients, problems);
     add_network_problems(rows, problems);
     add_nodes(rows, problems);
     add_quorum_problems(rows, problems);

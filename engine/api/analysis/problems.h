@@ -4,6 +4,9 @@
 
 #include "api/analysis/node_diagnosis.h"
 #include "api/analysis/partition_state.h"
+#include "api/commands/wire_commands.h"
+
+#include <span>
 
 namespace api {
 
@@ -12,6 +15,7 @@ enum class Severity { info, warning, bad };
 /// In display order for equal severity: causes before effects. The comments name the members of Problem that
 /// are set.
 enum class ProblemKind {
+    client_unhealthy,       ///< `client`, `since_ms`; `total` further clients are not listed.
     az_cut,                 ///< `az`
     link_impaired,          ///< `az` -> `to_az`: `link`
     broker_lost,            ///< `node`, `condition`, `since_ms`
@@ -81,9 +85,13 @@ struct Problem {
     std::vector<PartitionLoss> losses; ///< Largest first; at most PartitionSet::max_named.
     std::string detail;                ///< The engine's error message.
     std::string service;               ///< A ServiceStatus::id.
+    std::optional<Client> client;
+    bool planned = false; ///< A rolling restart explains it, so it is only a notice.
 };
 
+inline constexpr std::size_t max_client_problems = 10;
+
 /// Returns the most severe first, and causes before effects. Empty unless the cluster is running.
-std::vector<Problem> problems_of(const RowStore& rows);
+std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients = {});
 
 } // namespace api

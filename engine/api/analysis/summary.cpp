@@ -6,7 +6,10 @@ namespace api {
 namespace {
 
 Verdict verdict_of(const Problem& problem) {
+    if (problem.planned) return Verdict::maintenance;
     switch (problem.kind) {
+    case ProblemKind::client_unhealthy:
+        return problem.severity == Severity::bad ? Verdict::client_failing : Verdict::healthy;
     case ProblemKind::partitions_offline:
         return Verdict::offline;
     case ProblemKind::writes_refused:

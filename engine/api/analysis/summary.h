@@ -11,8 +11,10 @@ namespace api {
 enum class Verdict {
     not_running,
     healthy,
+    maintenance,    ///< A rolling restart explains everything that is missing.
     at_risk,        ///< Something has failed, but every partition accepts writes.
     records_lost,   ///< Every partition accepts writes, but acknowledged records were lost.
+    client_failing, ///< Every partition accepts writes, but an application fails.
     no_controller,  ///< There is no active controller, so metadata cannot change.
     writes_refused, ///< Some partitions reject or stall writes with acks=all.
     offline,        ///< Some partitions are offline.

@@ -2,6 +2,7 @@
 // only; any thread.
 #pragma once
 
+#include "api/commands/client_health.h"
 #include "api/commands/command.h"
 #include "api/rows/faults.h"
 #include "base/bytes.h"
@@ -157,6 +158,8 @@ struct Client {
     double request_rate = 0, bytes_in_rate = 0, bytes_out_rate = 0;
     std::int32_t throttle_ms = 0;
     std::vector<ClientFinding> findings;
+    std::vector<std::string> groups; ///< Those that it recently took part in or committed to.
+    ClientHealth health;
 };
 
 /// Includes clients that disconnected in the last five minutes.

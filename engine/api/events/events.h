@@ -93,6 +93,8 @@ struct ReplicaTruncated {
     std::int64_t from; ///< The log end offset before the truncation.
     std::int64_t to;
     std::int32_t leader_epoch = -1; ///< The epoch of that leader.
+    /// The leadership was handed over in order, and no producer was told that these records were written.
+    bool planned = false;
 };
 /// A new leader lacks committed records, so they are lost.
 struct RecordsLost {

@@ -79,12 +79,22 @@ void Clients::record_group(const net::Connection& connection, const std::string&
         groups.push_back(group);
 }
 
+void Clients::record_unknown_topic(const net::Connection& connection, const std::string& topic) {
+    if (Client* client = find_client(connection);
+        client && topic.size() <= metrics::ClientSample::max_name_bytes)
+        client->reading.unknown_topic = topic;
+}
+
 void Clients::record_flow(const net::Connection& connection, Direction direction,
                           const metadata::TopicInfo* topic, std::int64_t records, std::int64_t bytes,
                           std::int16_t error_code) {
     const auto code = static_cast<kafka::ErrorCode>(error_code);
     Client* client = find_client(connection);
-    if (!client || !topic || is_stale_metadata(code) || (bytes == 0 && error_code == 0)) return;
+    if (!client || !topic || (bytes == 0 && error_code == 0)) return;
+    if (is_stale_metadata(code)) {
+        ++client->reading.misdirected;
+        return;
+    }
     auto& flows = direction == Direction::produced ? client->reading.produced : client->reading.fetched;
     if (flows_ >= max_flows_per_second && !flows.contains(topic->name)) {
         client->reading.topics_truncated = true;

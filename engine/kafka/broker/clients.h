@@ -49,6 +49,8 @@ public:
     static void record_commit(const net::Connection& connection, const std::string& group, base::Instant now);
     /// Records that the client takes part in a group.
     static void record_group(const net::Connection& connection, const std::string& group);
+    /// Records that the client looked up a topic that does not exist.
+    static void record_unknown_topic(const net::Connection& connection, const std::string& topic);
     enum class Direction { produced, fetched };
     /// Counts the result for one partition. It ignores a null `topic`, so clients cannot invent names.
     void record_flow(const net::Connection& connection, Direction direction, const metadata::TopicInfo* topic,

@@ -71,6 +71,8 @@ api::AccessRefused login_failure(const net::Connection& connection, api::Refusal
     event.cause = cause;
     event.listener = node::listener_kind(connection.listener());
     event.host = connection.remote().host;
+    if (const Clients::Client* client = Clients::find_client(connection))
+        event.client_id = sanitize_client_text(client->name.id);
     if (!user.empty())
         event.principal = (requests_iam(connection) ? "IAM:" : "User:") + sanitize_client_text(user);
     event.detail = sanitize_client_text(detail);

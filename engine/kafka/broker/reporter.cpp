@@ -82,6 +82,24 @@ api::IsrChangeReason isr_shrink_reason(const metadata::ClusterImage& image, base
     return broker->in_controlled_shutdown ? Why::broker_shutdown : Why::fell_behind;
 }
 
+/// Whether `self` gave up its leadership on request, instead of losing it.
+bool is_planned_handover(const metadata::ClusterImage& image, base::BrokerId self,
+                         const metadata::PartitionInfo& info) {
+    const metadata::BrokerRegistration* broker = image.broker(self);
+    return broker && !info.recovering && (broker->in_controlled_shutdown || !broker->fenced);
+}
+
+node::HandoverReport describe_handover(const Partition& partition, base::BrokerId self,
+                                       std::int32_t next_epoch) {
+    return {.topic = partition.name().topic,
+            .topic_id = partition.topic_id(),
+            .partition = partition.name().partition.value,
+            .broker = self.value,
+            .leader_epoch = next_epoch,
+            .log_end_offset = partition.log_end().value,
+            .acknowledged_end = std::max(partition.high_watermark(), partition.weak_acks_end).value};
+}
+
 } // namespace
 
 Reporter::Reporter(Broker& broker, node::Observer& observer)
@@ -100,12 +118,24 @@ void Reporter::on_assignment(Partition& partition, const metadata::PartitionInfo
     mark_dirty(partition);
     const auto [at, fresh] = last_leader_and_isr_.try_emplace(&partition);
     const LeaderAndIsr before = std::exchange(at->second, {info.leader, info.isr, info.elr});
-    if (fresh || info.leader != broker_.config().id) return;
-    const metadata::BrokerRegistration* self = broker_.image().broker(broker_.config().id);
+    const base::BrokerId id = broker_.config().id;
+    if (!fresh && before.leader == id && info.leader != id) {
+        // A starting broker replays the changes of its previous run, and does not know what it acknowledged.
+        const bool serves =
+            broker_.state() == api::NodeState::online || broker_.state() == api::NodeState::stopping;
+        if (serves && is_planned_handover(broker_.image(), id, info))
+            observer_.handed_over(describe_handover(partition, id, info.leader_epoch.value));
+        partition.weak_acks_end = base::Offset(0);
+    }
+    if (fresh || info.leader != id) return;
+    const metadata::BrokerRegistration* self = broker_.image().broker(id);
     if (!self || !self->active()) return; // The broker is replaying old metadata.
     // A sole replica stays "recovering" permanently. If it was in the ELR, this election was clean.
     metadata::PartitionInfo adjusted = info;
     adjusted.recovering = info.recovering && !contains(before.elr, info.leader);
+    // After kill -9 of the process, every replica has shut down uncleanly, but none has fallen behind.
+    const api::PartitionKey key{partition.name().topic, partition.name().partition.value};
+    if (adjusted.recovering && observer_.resumes_after_crash(key, id)) adjusted.recovering = false;
     if (before.leader != info.leader) publish_leader_change(partition, before.leader, adjusted);
     if (!same_members(before.isr, info.isr)) publish_isr_change(partition, before.isr, adjusted);
 }
@@ -138,7 +168,11 @@ void Reporter::mark_dirty() {
 void Reporter::forget(Partition& partition) {
     changed_.erase(&partition);
     active_partitions_.erase(&partition);
-    last_leader_and_isr_.erase(&partition);
+    // A reassignment removes the leader's replica in the change that elects the next leader.
+    const base::BrokerId id = broker_.config().id;
+    const auto last = last_leader_and_isr_.extract(&partition);
+    if (last && last.mapped().leader == id && broker_.state() == api::NodeState::online)
+        observer_.handed_over(describe_handover(partition, id, partition.leader_epoch().value + 1));
     volume_.forget(partition);
     mark_dirty();
 }

@@ -39,6 +39,18 @@ struct PartitionReport {
     std::optional<api::RemoteLogState> remote; ///< Set if the topic is tiered.
 };
 
+/// A leader has given up a partition in a controlled shutdown, a preferred election or a reassignment.
+struct HandoverReport {
+    std::string topic;
+    base::TopicId topic_id;
+    std::int32_t partition = 0;
+    std::int32_t broker = -1;
+    std::int32_t leader_epoch = -1; ///< The epoch of the next leader.
+    std::int64_t log_end_offset = 0;
+    /// The offset after the last record that it committed or acknowledged. Producers retry the later ones.
+    std::int64_t acknowledged_end = 0;
+};
+
 /// A group's state, reported by its coordinator. Compute lag from the end offsets in PartitionReport.
 struct GroupReport {
     struct Partition {
@@ -144,6 +156,12 @@ public:
     /// Only the active controller calls this.
     virtual void metadata(const MetadataReport& report) = 0;
     virtual void event(api::EventBody what) = 0;
+    virtual void handed_over(const HandoverReport&) {}
+    /// Whether electing `broker` only resumes a partition after a crash of the whole cluster: the broker was
+    /// in sync at the crash, all replicas that were are running, and the partition has had no leader since.
+    virtual bool resumes_after_crash(const api::PartitionKey&, base::BrokerId /*broker*/) const {
+        return false;
+    }
     virtual void granted(const api::AccessGranted&) {}
     /// Receives a sample from each broker once a second.
     virtual void measured(metrics::Sample&&) {}

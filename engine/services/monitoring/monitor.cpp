@@ -73,6 +73,12 @@ void Monitor::take(api::GroupRebalanced event) {
     loop_.post([this, event = std::move(event)] { clients_.take(event); });
 }
 
+void Monitor::take(api::AccessRefused event) {
+    loop_.post([this, event = std::move(event)] {
+        if (recorder_.is_running()) clients_.take(event);
+    });
+}
+
 /// Schedules the next tick for when all running brokers have reported, or 800 ms into the next second.
 void Monitor::schedule_tick() {
     const metrics::ClusterSnapshot first =
@@ -89,7 +95,7 @@ void Monitor::tick() {
     last_tick_s_ = now_ms / 1000;
     aggregator_.tick(cluster_.snapshot(), read_machine_stats(cluster_.disk, recorder_.folder()));
     schedule_tick();
-    clients_.tick(aggregator_.points(), aggregator_.snapshot().brokers.size(), now_ms);
+    clients_.tick(aggregator_.points(), aggregator_.snapshot(), now_ms);
     traffic_.tick();
     request_capture_.expire(cluster_.clock.now());
     update_exporters(aggregator_.snapshot().brokers);

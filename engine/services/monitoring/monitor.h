@@ -43,6 +43,7 @@ public:
     void end();
     void take(metrics::Sample reading);
     void take(api::GroupRebalanced event);
+    void take(api::AccessRefused event);
     /// The callback runs once, on the `watch` thread.
     void submit(api::Command command, std::function<void(api::ResponseBody)> on_response);
 

@@ -1,18 +1,13 @@
 #include "session/local/cluster_state_aggregator.h"
 
 #include "api/analysis/restart_readiness.h"
+#include "session/local/snapshot_builder.h"
 #include "session/local/topic_row.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace local {
-
-namespace {
-
-constexpr std::size_t max_retained_events = 4096;
-
-} // namespace
 
 ClusterStateAggregator::ClusterStateAggregator(api::Feed& feed, const base::Clock& clock)
     : feed_(feed), clock_(clock) {}
@@ -39,6 +34,7 @@ void ClusterStateAggregator::publish_initial_rows(const std::vector<api::AzRow>&
 
 void ClusterStateAggregator::mark_all_offline() {
     const std::lock_guard lock(mutex_);
+    events_.on_cluster_stopped();
     for (auto& [id, broker] : brokers_) {
         api::BrokerRow row;
         row.id = broker.row.id;
@@ -231,13 +227,19 @@ std::size_t ClusterStateAggregator::out_of_sync_count() const {
 
 bool ClusterStateAggregator::ready_for_restart() const {
     if (out_of_sync_count() > 0) return false; // This saves copying every partition's row.
-    api::RowStore nodes;
     const std::lock_guard lock(mutex_);
+    return api::ready_for_restart(node_rows());
+}
+
+api::RowStore ClusterStateAggregator::node_rows() const {
+    api::RowStore nodes;
+    nodes.cluster.maintenance = events_.conditions().maintenance;
+    nodes.faults = events_.conditions().link_faults;
     nodes.azs = azs_;
     nodes.links = links_;
     for (const auto& [id, broker] : brokers_) nodes.brokers[{id.value}] = broker.row;
     for (const auto& [id, row] : controllers_) nodes.controllers[{id.value}] = row;
-    return api::ready_for_restart(nodes);
+    return nodes;
 }
 
 std::map<api::PartitionKey, std::int64_t> ClusterStateAggregator::open_transaction_offsets() const {
@@ -316,7 +318,7 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
     for (const auto& [name, topic] : topics_)
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const api::PartitionRow& row = topic.partitions[i];
-            const Committed& known = topic.committed[i];
+            const Committed& known = topic.evidence[i].committed;
             if (known.end == 0 && row.lost == api::RecordLoss{}) continue;
             all.push_back({topic.row.id, row.key.partition, known.epoch, known.end, row.lost});
         }
@@ -324,7 +326,10 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
 }
 
 /// Restores the state that the previous run saved for this partition.
-void ClusterStateAggregator::restore_partition(Topic& topic, std::size_t index, std::int32_t leader_epoch) {
+void ClusterStateAggregator::restore_partition(Topic& topic, std::size_t index,
+                                               const node::TopicReport::Partition& first) {
+    topic.evidence[index].in_sync_at_start = first.isr;
+    std::ranges::copy(first.eligible, std::back_inserter(topic.evidence[index].in_sync_at_start));
     const auto found = previous_run_.find({topic.row.id, static_cast<std::int32_t>(index)});
     if (found == previous_run_.end()) return;
     const PartitionLossState& entry = found->second;
@@ -332,37 +337,16 @@ void ClusterStateAggregator::restore_partition(Topic& topic, std::size_t index, 
     row.high_watermark = row.log_end_offset = entry.committed;
     row.lost = entry.lost;
     // If the folder was restored from an older backup, the saved epoch is too high ever to be reported.
-    topic.committed[index] = {std::min(entry.leader_epoch, leader_epoch), entry.committed};
+    topic.evidence[index].committed = {std::min(entry.leader_epoch, first.leader_epoch), entry.committed};
     previous_run_.erase(found);
 }
 
 metrics::ClusterSnapshot ClusterStateAggregator::snapshot() const {
     const std::lock_guard lock(mutex_);
-    metrics::ClusterSnapshot result;
-    for (const auto& [id, row] : controllers_) result.controller_is_active |= row.active && !row.frozen;
-    for (const auto& [name, topic] : topics_) {
-        ++result.topics;
-        for (const api::PartitionRow& row : topic.partitions) {
-            ++result.partitions;
-            result.offline += row.leader < 0;
-            result.non_preferred_leaders += row.leader >= 0 && row.leader != row.replicas.front();
-            if (!row.adding.empty() || !row.removing.empty()) ++result.reassigning[row.leader];
-        }
-    }
-    for (const auto& [id, broker] : brokers_) result.brokers.push_back(broker.row);
-    for (const auto& [id, group] : groups_) {
-        result.groups.push_back(group);
-        for (const api::GroupOffset& place : group.offsets) {
-            const auto topic = topics_.find(place.topic);
-            const auto index = static_cast<std::size_t>(place.partition);
-            if (topic == topics_.end() || index >= topic->second.partitions.size()) continue;
-            const api::PartitionRow& row = topic->second.partitions[index];
-            result.high_watermarks[row.key] = row.high_watermark;
-        }
-    }
-    for (const auto& [name, row] : azs_)
-        if (row.cut) result.cut_azs.push_back(name);
-    return result;
+    SnapshotBuilder builder(node_rows());
+    for (const auto& [name, topic] : topics_) builder.add_topic(name, topic.partitions);
+    for (const auto& [id, row] : groups_) builder.add_group(row);
+    return builder.take();
 }
 
 std::string ClusterStateAggregator::topic_name(const base::TopicId& id) const {
@@ -389,10 +373,7 @@ api::Batch ClusterStateAggregator::rows() const {
 
 std::vector<api::Event> ClusterStateAggregator::events_since(std::uint64_t& position) const {
     const std::lock_guard lock(mutex_);
-    const std::uint64_t end = first_event_ + events_.size();
-    const std::uint64_t from = std::clamp(position, first_event_, end);
-    position = end;
-    return {events_.begin() + static_cast<std::ptrdiff_t>(from - first_event_), events_.end()};
+    return events_.since(position);
 }
 
 // ---- reports from the nodes
@@ -506,13 +487,14 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     if (index >= found->second.partitions.size()) return;
     Topic& topic = found->second;
     api::PartitionRow& row = topic.partitions[index];
-    Committed& known = topic.committed[index];
+    Committed& known = topic.evidence[index].committed;
     if (report.leader_epoch < known.epoch) return;
     // A broker that has just started may still lead in a stale epoch, so only an online leader can prove a
     // loss. A stopping leader reports its final high watermark.
     const bool ends = leader == api::NodeState::stopping || leader == api::NodeState::offline;
     if (ends) known.end = std::max(known.end, report.high_watermark);
     if (leader == api::NodeState::online) {
+        topic.evidence[index].in_sync_at_start.clear();
         if (auto entry = detect_lost_records(known, report)) {
             record_loss(row, *entry, clock_.wall_ms());
             losses_changed_ = true;
@@ -540,16 +522,44 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     touched.insert(report.topic);
 }
 
-void ClusterStateAggregator::apply_report(const api::ReplicaTruncated& cut) {
+void ClusterStateAggregator::apply_report(api::ReplicaTruncated& cut) {
     const std::lock_guard lock(mutex_);
     const auto found = topics_.find(cut.topic);
     const auto index = static_cast<std::size_t>(cut.partition);
     if (found == topics_.end() || index >= found->second.partitions.size()) return;
     api::PartitionRow& row = found->second.partitions[index];
-    Topic& topic = found->second;
-    if (!record_truncation(row, topic.committed[index], topic.cuts[index], cut, clock_.wall_ms())) return;
+    LossEvidence& evidence = found->second.evidence[index];
+    const api::ReplicaTruncated lost = without_unacknowledged(cut, evidence.handover);
+    cut.planned = lost.planned;
+    if (!record_truncation(row, evidence.committed, evidence.last_cut, lost, clock_.wall_ms())) return;
     losses_changed_ = true;
     feed_.put(row);
+}
+
+void ClusterStateAggregator::handed_over(const node::HandoverReport& report) {
+    const std::lock_guard lock(mutex_);
+    const auto found = topics_.find(report.topic);
+    const auto index = static_cast<std::size_t>(report.partition);
+    if (found == topics_.end() || found->second.row.id != report.topic_id) return;
+    if (index >= found->second.partitions.size()) return;
+    api::PartitionRow& row = found->second.partitions[index];
+    if (!record_handover(row, found->second.evidence[index], report)) return;
+    losses_changed_ = true;
+    feed_.put(row);
+}
+
+bool ClusterStateAggregator::resumes_after_crash(const api::PartitionKey& key, base::BrokerId broker) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = topics_.find(key.topic);
+    const auto index = static_cast<std::size_t>(key.partition);
+    if (found == topics_.end() || index >= found->second.partitions.size()) return false;
+    const std::vector<std::int32_t>& in_sync = found->second.evidence[index].in_sync_at_start;
+    const auto runs = [this](std::int32_t id) {
+        const auto other = brokers_.find(base::BrokerId(id));
+        return other != brokers_.end() && other->second.reported_state != api::NodeState::offline;
+    };
+    return std::ranges::count(in_sync, broker.value) > 0 &&
+           !events_.conditions().emptied_brokers.contains(broker.value) && std::ranges::all_of(in_sync, runs);
 }
 
 void ClusterStateAggregator::publish_topic(Topic& topic) {
@@ -644,12 +654,11 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
     topic.reports.resize(report.partitions.size());
-    topic.committed.resize(report.partitions.size());
-    topic.cuts.resize(report.partitions.size());
+    topic.evidence.resize(report.partitions.size());
     for (std::size_t i = 0; i < report.partitions.size(); ++i) {
         api::PartitionRow& row = topic.partitions[i];
         const auto& partition = report.partitions[i];
-        if (i >= known) restore_partition(topic, i, partition.leader_epoch);
+        if (i >= known) restore_partition(topic, i, partition);
         row.key = {report.name, static_cast<std::int32_t>(i)};
         row.leader = partition.leader;
         if (row.leader < 0) topic.reports[i].bytes_in_rate = topic.reports[i].records_in_rate = 0;
@@ -681,16 +690,12 @@ void ClusterStateAggregator::count_replicas(const Topic& topic, std::int32_t eac
 }
 
 void ClusterStateAggregator::event(api::EventBody what) {
-    if (const auto* cut = std::get_if<api::ReplicaTruncated>(&what)) apply_report(*cut);
+    if (auto* cut = std::get_if<api::ReplicaTruncated>(&what)) apply_report(*cut);
     const api::Event event{clock_.wall_ms(), std::move(what)};
     feed_.event(event.body, event.time_ms);
     {
         const std::lock_guard lock(mutex_);
-        events_.push_back(event);
-        if (events_.size() > max_retained_events) {
-            events_.pop_front();
-            ++first_event_;
-        }
+        events_.add(event);
     }
     if (on_event_) on_event_();
 }

@@ -4,14 +4,15 @@
 // Called from every loop; one mutex, held briefly.
 
 #include "api/feed.h"
+#include "api/rows/row_store.h"
 #include "base/clock.h"
 #include "kafka/node/observer.h"
 #include "metrics/metrics_aggregator.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/losses.h"
+#include "session/local/recent_events.h"
 
 #include <atomic>
-#include <deque>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -98,6 +99,8 @@ public:
     void controller(const node::ControllerReport& report) override;
     void metadata(const node::MetadataReport& report) override;
     void event(api::EventBody what) override;
+    void handed_over(const node::HandoverReport& report) override;
+    bool resumes_after_crash(const api::PartitionKey& key, base::BrokerId broker) const override;
     void granted(const api::AccessGranted& what) override {
         if (on_grant_) on_grant_(what);
     }
@@ -120,8 +123,7 @@ private:
         api::TopicRow row;
         std::vector<api::PartitionRow> partitions;
         std::vector<node::PartitionReport> reports; ///< By partition. An empty topic name means no report.
-        std::vector<Committed> committed;           ///< by partition
-        std::vector<TruncatedRange> cuts;           ///< The last truncation, by partition.
+        std::vector<LossEvidence> evidence;         ///< By partition.
     };
     using StateChange = std::optional<api::BrokerStateChanged>;
 
@@ -134,10 +136,12 @@ private:
     void publish_az(const std::string& az);
     void apply_report(const node::PartitionReport& report, api::NodeState leader,
                       std::set<std::string>& touched, std::vector<api::RecordsLost>& lost);
-    void apply_report(const api::ReplicaTruncated& cut);
+    void apply_report(api::ReplicaTruncated& cut);
+    /// The rows of the nodes and the network. REQUIRES: the lock is held.
+    api::RowStore node_rows() const;
     void apply_report(const node::GroupReport& report);
     void apply_report(const node::TopicReport& report);
-    void restore_partition(Topic& topic, std::size_t index, std::int32_t leader_epoch);
+    void restore_partition(Topic& topic, std::size_t index, const node::TopicReport::Partition& first);
     void notify_changed() const {
         if (on_change_) on_change_();
     }
@@ -161,8 +165,7 @@ private:
     std::map<api::LinkKey, api::LinkRow> links_;
     std::map<std::string, api::GroupRow> groups_;
     std::map<std::string, security::ScramCredentials> users_;
-    std::deque<api::Event> events_;
-    std::uint64_t first_event_ = 0; ///< The number of the oldest retained event.
+    RecentEvents events_;
 };
 
 } // namespace local

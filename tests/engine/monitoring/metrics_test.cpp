@@ -219,11 +219,11 @@ private slots:
                                                         .auto_commit_group = "h"}}}});
             registry.take(api::GroupRebalanced{.group = "g", .members = {{.client_id = "bad"}}});
             registry.tick({{{"SumOffsetLag", 0, "t", "g"}, 5000}, {{"EstimatedMaxTimeLag", 0, "t", "g"}, 60}},
-                          3, 0);
+                          {.brokers = {{}, {}, {}}}, 0);
         }
         QCOMPARE(registry.clients()[0].findings.size(), 6U);
         QCOMPARE(registry.clients()[1].findings.size(), 0U);
-        for (int second = 0; second < 300; ++second) registry.tick({}, 3, 0);
+        for (int second = 0; second < 300; ++second) registry.tick({}, {}, 0);
         QVERIFY(registry.clients().empty());
     }
 

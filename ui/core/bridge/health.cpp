@@ -39,13 +39,47 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::partitionsChanged, this, soon);
     connect(&bridge_, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, soon);
+    auto* clientTimer = new QTimer(this);
+    connect(clientTimer, &QTimer::timeout, this, &Health::pollClients);
+    clientTimer->start(2s);
     refresh();
+}
+
+const api::Client* Health::unhealthyClient(const std::string& id) const {
+    for (const api::Client& client : clients_) {
+        if (client.health.state <= api::ClientState::healthy) break;
+        if (client.name.id == id) return &client;
+    }
+    return nullptr;
+}
+
+void Health::pollClients() {
+    if (bridge_.cluster().state != api::ClusterState::running || bridge_.cluster().external) return;
+    if (std::exchange(polling_, true)) return;
+    bridge_.submit(api::DescribeClients{}, this, [this](const api::ResponseBody& response) {
+        polling_ = false;
+        const auto* result = response.get_if<api::ClientsResponse>();
+        setClients(result ? result->clients : std::vector<api::Client>());
+    });
+}
+
+void Health::setClients(std::vector<api::Client> clients) {
+    std::ranges::stable_sort(clients, std::greater(), [](const api::Client& it) { return it.health.state; });
+    const auto hasProblem = [](const std::vector<api::Client>& list) {
+        return !list.empty() && list.front().health.state > api::ClientState::healthy;
+    };
+    const bool affectsProblems = hasProblem(clients_) || hasProblem(clients);
+    clients_ = std::move(clients);
+    if (affectsProblems) refresh();
+    emit clientsChanged();
 }
 
 void Health::refresh() {
     dirty_ = false;
     if (!timer_.isActive()) timer_.start();
-    problems_ = api::problems_of(bridge_.rows());
+    if (bridge_.cluster().state != api::ClusterState::running) clients_.clear();
+    if (summary_.verdict == api::Verdict::not_running) pollClients(); // It may just have started.
+    problems_ = api::problems_of(bridge_.rows(), clients_);
     summary_ = api::summary_of(bridge_.rows(), problems_);
     emit changed();
 }

@@ -73,6 +73,10 @@ QString displayName(api::Verdict verdict) {
         return Words::tr("Not running");
     case api::Verdict::healthy:
         return Words::tr("Healthy");
+    case api::Verdict::maintenance:
+        return Words::tr("Maintenance");
+    case api::Verdict::client_failing:
+        return Words::tr("Client failing");
     case api::Verdict::at_risk:
         return Words::tr("At risk");
     case api::Verdict::records_lost:
@@ -137,6 +141,14 @@ const style::StateColors& stateColors(api::LoadGeneratorState state) {
     return c.neutral;
 }
 
+const style::StateColors& stateColors(api::ClientState state) {
+    const style::Colors& c = style::colors();
+    if (state == api::ClientState::disconnected) return c.neutral;
+    return state == api::ClientState::failing    ? c.bad
+           : state == api::ClientState::degraded ? c.warning
+                                                 : c.ok;
+}
+
 const style::StateColors& stateColors(api::Verdict verdict) {
     const style::Colors& c = style::colors();
     switch (verdict) {
@@ -144,9 +156,12 @@ const style::StateColors& stateColors(api::Verdict verdict) {
         return c.neutral;
     case api::Verdict::healthy:
         return c.ok;
+    case api::Verdict::maintenance:
+        return c.info;
     case api::Verdict::at_risk:
     case api::Verdict::records_lost:
         return c.warning;
+    case api::Verdict::client_failing:
     case api::Verdict::no_controller:
     case api::Verdict::writes_refused:
     case api::Verdict::offline:

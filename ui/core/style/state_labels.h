@@ -20,5 +20,6 @@ const style::StateColors& stateColors(api::ClusterState state);
 const style::StateColors& stateColors(api::NodeState state);
 const style::StateColors& stateColors(api::LoadGeneratorState state);
 const style::StateColors& stateColors(api::Verdict verdict);
+const style::StateColors& stateColors(api::ClientState state);
 
 } // namespace ui

@@ -128,6 +128,12 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::keys:
         cluster.go(u"security"_s, {u"keys"_s});
         return;
+    case Remedy::client:
+        return cluster.go(u"clients"_s, {qt(problem.client->name.id)});
+    case Remedy::denied:
+        return cluster.go(u"security"_s, {u"refusals"_s});
+    case Remedy::group:
+        return cluster.go(u"group"_s, {qt(problem.client->health.group)});
     case Remedy::partitions:
         break;
     }

@@ -3,6 +3,7 @@
 
 #include "api/analysis/ineffective_configs.h"
 #include "kafka/broker/broker_context.h"
+#include "kafka/broker/clients.h"
 #include "kafka/broker/controller_channel/controller_channel.h"
 #include "kafka/broker/handlers/delayed_metadata.h"
 #include "kafka/broker/handlers/handlers.h"
@@ -128,6 +129,9 @@ void respond_with_metadata(BrokerContext& broker, node::Request request, wire::M
     if (broker.delayed_metadata().names_suspected_leader(answer.response))
         return broker.delayed_metadata().delay(std::move(request), std::move(body));
     if (!answer.to_create.empty()) create_topics(broker, answer.to_create, request);
+    for (const auto& topic : answer.response.topics)
+        if (topic.name && topic.error_code == node::to_wire(ErrorCode::unknown_topic_or_partition))
+            Clients::record_unknown_topic(request.connection(), *topic.name);
     request.reply(answer.response);
 }
 

@@ -210,7 +210,8 @@ public:
     RateMeter& bytes_in() { return bytes_in_; }
     RateMeter& records_in() { return records_in_; }
     std::int64_t last_record_ms() const { return last_record_ms_; }
-    std::int64_t bytes_out = 0;              ///< Bytes sent to consumers.
+    std::int64_t bytes_out = 0;    ///< Bytes sent to consumers.
+    base::Offset weak_acks_end{0}; ///< The offset after the last record produced with acks=0 or acks=1.
     std::optional<api::Compacted> compacted; ///< The result of the last compaction.
 
 private:

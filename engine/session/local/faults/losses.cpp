@@ -35,4 +35,28 @@ bool record_truncation(api::PartitionRow& row, const Committed& known, Truncated
     return true;
 }
 
+api::ReplicaTruncated without_unacknowledged(api::ReplicaTruncated cut,
+                                             const node::HandoverReport& handover) {
+    // In a later epoch, only the former leader can still hold the records that it wrote.
+    const bool follows_handover = cut.leader_epoch == handover.leader_epoch ||
+                                  (cut.leader_epoch > handover.leader_epoch && cut.broker == handover.broker);
+    if (!follows_handover || cut.from > handover.log_end_offset) return cut;
+    cut.from = std::max(cut.to, std::min(cut.from, handover.acknowledged_end));
+    cut.planned = cut.from == cut.to;
+    return cut;
+}
+
+bool record_handover(api::PartitionRow& row, LossEvidence& evidence, const node::HandoverReport& handover) {
+    // A handover without records in flight must not hide an earlier one whose former leader is still down.
+    if (handover.log_end_offset > handover.acknowledged_end) evidence.handover = handover;
+    TruncatedRange& last = evidence.last_cut;
+    const std::int64_t end = std::max(last.from, handover.acknowledged_end);
+    if (last.epoch != handover.leader_epoch || last.end > handover.log_end_offset || last.end <= end)
+        return false;
+    row.lost.uncommitted -= std::min(row.lost.uncommitted, last.end - end);
+    last.end = end;
+    if (row.lost.committed == 0 && row.lost.uncommitted == 0) row.lost = {};
+    return true;
+}
+
 } // namespace local

@@ -108,6 +108,7 @@ void MonitoringService::log_new_events() {
         monitor_.journal().write(to_log_line(event));
         if (const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body))
             monitor_.take(*rebalanced);
+        if (const auto* denied = std::get_if<api::AccessRefused>(&event.body)) monitor_.take(*denied);
     }
     on_events_();
 }

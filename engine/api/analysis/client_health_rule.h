@@ -1,0 +1,58 @@
+#pragma once
+// The one rule that judges a client's health, from what the brokers have seen of it. Ages are whole seconds
+// before now. Pure; any thread.
+
+#include "api/commands/client_health.h"
+
+namespace api {
+
+/// Something that has happened to a client repeatedly.
+struct Occurrences {
+    static constexpr std::int32_t window_s = 10;
+    std::int64_t count = 0;          ///< 0 if it has not happened.
+    std::int64_t age_s = 0;          ///< Of the last one.
+    std::int32_t recent_seconds = 0; ///< In how many of the last `window_s` seconds it happened.
+};
+
+/// A topic that the client produces to, or else fetches or looks up.
+struct TopicEvidence {
+    std::string topic;
+    bool produces = false;
+    std::optional<std::int64_t> success_age_s; ///< When records were last acknowledged or fetched.
+    Occurrences errors;
+    kafka::ErrorCode last_error = kafka::ErrorCode::none;
+    std::int64_t unavailable = 0; ///< Partitions that would leave this client's requests unanswered.
+    std::int64_t outage_s = 0;    ///< For how long there have been such partitions.
+    std::int32_t broker = -1;     ///< As in ClientHealth.
+    std::string az;
+};
+
+/// A group that the client is active in.
+struct GroupEvidence {
+    struct Commit {
+        std::int64_t time_s = 0, lag = 0;
+        std::int64_t offsets = 0; ///< The sum of the committed offsets.
+    };
+    std::string group;
+    std::int64_t lag = 0, partitions = 0;
+    std::int64_t idle_s = 0;     ///< For how long it has had lag without a commit or a fetched record.
+    std::vector<Commit> commits; ///< The latest ones, oldest first and at least five seconds apart.
+};
+
+struct ClientEvidence {
+    bool connected = true; ///< It has a connection, perhaps to a broker that does not respond.
+    bool left = false;     ///< It closed its last connection to a broker that responds.
+    bool planned = false;  ///< A rolling restart or a reassignment is moving leaders.
+    std::optional<std::int64_t> activity_age_s; ///< When it last fetched, or had records acknowledged.
+    std::optional<AccessRefused> denial; ///< The latest, unless the same operation has succeeded since.
+    Occurrences denials, misdirected, throttles;
+    std::int32_t throttle_ms = 0;
+    std::vector<TopicEvidence> topics;
+    std::vector<GroupEvidence> groups;
+};
+
+/// Returns the worst state, and among its causes the first in the order of ClientCause. `since_ms` is not
+/// set.
+ClientHealth health_of(const ClientEvidence& client);
+
+} // namespace api
