@@ -143,6 +143,8 @@ private slots:
         QTest::keyClick(f.find<QWidget>("broker.2"), Qt::Key_Space);
         auto* grow = f.find<QMenu>("canvasMenu")->findChild<QAction*>(u"broker.storage.2"_s);
         QVERIFY(grow && grow->isEnabled());
+        QVERIFY(std::ranges::count(f.find<QMenu>("canvasMenu")->actions(), false, &QAction::isSeparator) <=
+                12);
         grow->trigger();
         auto* dialog = f.find<QInputDialog>("growStorage");
         QVERIFY(dialog);

@@ -116,11 +116,16 @@ private slots:
     }
     void no_menu_has_more_than_12_items() {
         ShellLayout f;
+        for (std::int32_t id = 4; id <= 30; ++id) f.session().feed().put(api::BrokerRow{.id = id, .az = "a"});
+        f.cluster.bridge().drainNow();
         for (const QAction* title : f.window().menuBar()->actions()) emit title->menu()->aboutToShow();
         for (const QMenu* menu : f.window().menuBar()->findChildren<QMenu*>()) {
             const auto isItem = [](const QAction* it) { return it->isVisible() && !it->isSeparator(); };
             QVERIFY2(std::ranges::count_if(menu->actions(), isItem) <= 12, qPrintable(menu->title()));
         }
+        QVERIFY(std::ranges::any_of(f.window().findChildren<QMenu*>(), [](const QMenu* it) {
+            return it->title() == u"Broker 21 – Broker 30" && it->actions().size() == 10;
+        }));
         const auto file = f.find<QMenu>("menu.file")->actions();
         QCOMPARE(file.front()->objectName(), u"cluster.new"_s);
         QCOMPARE(file.back()->objectName(), u"app.quit"_s);

@@ -7,6 +7,24 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Divides a menu of more than 12 entries into submenus such as "Broker 1 – Broker 10".
+void divideLongMenu(QMenu& menu) {
+    constexpr qsizetype max_entries = 12, per_submenu = 10;
+    const QList<QAction*> entries = menu.actions();
+    if (entries.size() <= max_entries) return;
+    for (qsizetype first = 0; first < entries.size(); first += per_submenu) {
+        const QList<QAction*> range = entries.mid(first, per_submenu);
+        for (QAction* entry : range) menu.removeAction(entry);
+        QString title = range.front()->text();
+        if (range.size() > 1) title += u" – "_s + range.back()->text();
+        menu.addMenu(title)->addActions(range);
+    }
+}
+
+} // namespace
+
 Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& recent)
     : QObject(&window), window_(window), registry_(registry), recent_(recent) {
     menu(u"file"_s, tr("&File"));
@@ -92,6 +110,7 @@ void Menus::fillDynamicActions(QMenu* menu, const QString& id) {
             if (cluster_) run(cluster_, &window_);
         });
     }
+    for (const auto& [title, sub] : subs) divideLongMenu(*sub);
 }
 
 void Menus::fillRecent(QMenu* menu) {

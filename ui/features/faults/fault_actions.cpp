@@ -143,7 +143,10 @@ std::vector<ActionInfo> nodeFaults(const ClusterContext& cluster, const NodeRef&
     make.command(u"thaw"_s, 1, Faults::tr("Thaw"), Faults::tr("Thaw %1").arg(name),
                  now.frozen ? QString() : Faults::tr("The node is not frozen."), api::ThawNode{node});
     addDiskFaultActions(make, node, name, now);
-    return make.take();
+    std::vector<ActionInfo> all = make.take();
+    for (ActionInfo& action : all)
+        if (action.id.startsWith(u"fault.disk_")) action.category = Faults::tr("Disk");
+    return all;
 }
 
 std::vector<ActionInfo> azFaults(const ClusterContext& cluster, const std::string& az) {
@@ -248,11 +251,15 @@ std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
 void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window) {
     menu.setToolTipsVisible(true);
     int group = actions.empty() ? 0 : actions.front().group;
+    QMenu* submenu = nullptr;
     for (const ActionInfo& info : actions) {
         if (!info.appliesTo(&cluster)) continue;
         if (info.group != group) menu.addSeparator();
         group = info.group;
-        QAction* made = menu.addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
+        if (!info.category.isEmpty() && (!submenu || submenu->title() != info.category))
+            (submenu = menu.addMenu(info.category))->setToolTipsVisible(true);
+        QMenu* target = info.category.isEmpty() ? &menu : submenu;
+        QAction* made = target->addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
         made->setObjectName(info.id);
         const QString disabledReason = info.disabledReason ? info.disabledReason(&cluster) : QString();
         made->setEnabled(disabledReason.isEmpty());

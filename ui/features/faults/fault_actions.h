@@ -19,6 +19,7 @@ std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster);
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster);
 
 /// Adds the actions by their short titles, with separators between groups and tooltips on disabled ones.
+/// Actions with a category go into a submenu of that title.
 void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window);
 
 /// Submits a command and shows a message box over `window` if it fails.

@@ -180,13 +180,14 @@ std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_
 }
 
 void fillBrokerMenu(QMenu& menu, ClusterContext& cluster, std::int32_t broker, QWidget* window) {
+    QMenu* show = menu.addMenu(Operations::tr("Show"));
     const auto link = [&](const QString& text, const QString& page, const QStringList& path) {
-        menu.addAction(text, &cluster, [&cluster, page, path] { cluster.go(page, path); });
+        show->addAction(text, &cluster, [&cluster, page, path] { cluster.go(page, path); });
     };
     const QString id = QString::number(broker);
-    link(Operations::tr("Show partitions"), u"partitions"_s, {u"broker"_s, id});
-    link(Operations::tr("Show dashboard"), u"dashboards"_s, {u"broker"_s, id});
-    link(Operations::tr("Show configuration"), u"configuration"_s, {id});
+    link(Operations::tr("Partitions"), u"partitions"_s, {u"broker"_s, id});
+    link(Operations::tr("Dashboard"), u"dashboards"_s, {u"broker"_s, id});
+    link(Operations::tr("Configuration"), u"configuration"_s, {id});
     fillMenu(menu, cluster, brokerActions(cluster, broker), window);
 }
 
