@@ -64,7 +64,10 @@ api::Batch ScriptedExternalSession::drain() {
     }
     for (api::ControllerRow& controller : batch.controllers) {
         controller.address.clear();
-        if (combined_controllers) controller.id -= 100;
+        if (combined_controllers)
+            controller.id -= 100;
+        else
+            controller.az.clear(); // Kafka reports no rack for a dedicated controller.
     }
     return batch;
 }

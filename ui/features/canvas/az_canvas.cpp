@@ -108,6 +108,8 @@ AzCanvas::AzCanvas(QWidget* parent) : QWidget(parent) {
     connect(loadGenerators_, &LoadGeneratorChips::activated, this, &AzCanvas::loadGeneratorActivated);
     all->addWidget(loadGenerators_);
     all->addLayout(columnsLayout_);
+    all->addLayout(racklessControllers_ = new QHBoxLayout);
+    racklessControllers_->setSpacing(10);
     all->addWidget(links_);
     connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
     setAccessibleName(tr("Availability zones and their brokers"));
@@ -178,7 +180,8 @@ void AzCanvas::placeCard(NodeCard* card, const std::string& az, int position) {
 void AzCanvas::hideEmptyColumns(const api::RowStore& rows) {
     std::set<std::string> used;
     for (const auto& [key, row] : rows.brokers) used.insert(row.az);
-    for (const auto& [key, row] : rows.controllers) used.insert(row.az);
+    for (const auto& [key, row] : rows.controllers)
+        if (!row.az.empty()) used.insert(row.az);
     for (const auto& [name, made] : columns_) made->setVisible(used.contains(name));
 }
 
@@ -213,8 +216,12 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
             card->setObjectName(u"controller.%1"_s.arg(key.id));
             connectCard(card, {api::NodeKind::controller, key.id});
         }
-        placeCard(card, row.az, -1);
-        card->setRow(row, column(row.az)->isCut());
+        // Kafka reports no rack for a dedicated controller, which must not take a column from the brokers.
+        if (!row.az.empty())
+            placeCard(card, row.az, -1);
+        else if (racklessControllers_->indexOf(card) < 0)
+            racklessControllers_->addWidget(card, 1);
+        card->setRow(row, !row.az.empty() && column(row.az)->isCut());
     }
     const auto drop = [](auto& cards, const auto& known) {
         std::erase_if(cards, [&](const auto& entry) {
@@ -225,6 +232,7 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     };
     drop(brokers_, rows.brokers);
     drop(controllers_, rows.controllers);
+    racklessControllers_->setContentsMargins(0, racklessControllers_->count() > 0 ? 10 : 0, 0, 0);
     if (isExternal_) hideEmptyColumns(rows);
     setReplicas(rows);
     loadGenerators_->setRows(rows);

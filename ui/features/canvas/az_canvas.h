@@ -96,6 +96,7 @@ private:
     bool readOnly_ = false;
     bool isExternal_ = false;
     QHBoxLayout* columnsLayout_ = nullptr;
+    QHBoxLayout* racklessControllers_ = nullptr; ///< A row below the columns.
     LinkBand* links_ = nullptr;
     LoadGeneratorChips* loadGenerators_ = nullptr;
     std::map<std::string, AzColumn*> columns_;
