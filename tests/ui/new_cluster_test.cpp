@@ -4,6 +4,7 @@
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QDropEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -49,6 +50,21 @@ private slots:
         w.click(u"preset.ha6"_s);
         QCOMPARE(w.layout().broker_count(), std::size_t{6});
         QVERIFY(w.button(u"preset.ha6"_s)->isChecked());
+    }
+    void every_optional_feature_is_explained_and_changes_the_layout() {
+        NewClusterWizardFixture w;
+        const auto options = w.dialog->findChildren<QCheckBox*>();
+        int shown = 0;
+        for (QCheckBox* option : options) {
+            if (!option->isVisible() || option->accessibleDescription().isEmpty()) continue;
+            QVERIFY(std::ranges::count(option->parentWidget()->findChildren<QLabel*>(),
+                                       option->accessibleDescription(), &QLabel::text) == 1);
+            const api::ClusterLayout before = w.layout();
+            option->click();
+            QVERIFY2(w.layout() != before, qPrintable(option->text()));
+            ++shown;
+        }
+        QCOMPARE(shown, 6);
     }
     void brokers_are_added_removed_and_the_removal_is_undone() {
         NewClusterWizardFixture w;

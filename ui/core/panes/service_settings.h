@@ -39,7 +39,7 @@ struct ServiceSettings {
     std::vector<ServiceProvider> providers; ///< In the order of precedence.
     /// The check box of the New cluster dialog.
     struct {
-        QString label;
+        QString summary; ///< One short line that says what the service is for.
         const char* objectName;
         QString toolTip;
         void (*set)(api::ClusterLayout&, bool enabled);

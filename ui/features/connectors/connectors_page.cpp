@@ -192,7 +192,7 @@ ServiceSettings kafkaConnectSettings() {
         .title = u"Kafka Connect"_s,
         .objectName = "contextConnect",
         .providers = {rest, msk},
-        .layoutSwitch = {ConnectorsPage::tr("Enable Kafka Connect"), "kafkaConnect",
+        .layoutSwitch = {ConnectorsPage::tr("Links databases, S3 and more. Needs Java."), "kafkaConnect",
                          ConnectorsPage::tr("Runs a worker on port 8083. It needs Java 17 or later, and a "
                                             "download from the Connectors page."),
                          [](api::ClusterLayout& layout, bool on) { layout.connect_workers = on ? 1 : 0; }}};

@@ -104,7 +104,7 @@ ServiceSettings schemaRegistrySettings() {
             .objectName = "contextRegistry",
             .providers = {confluent, glue},
             .layoutSwitch = {
-                SchemasPage::tr("Enable Schema Registry"), "schemaRegistry",
+                SchemasPage::tr("Stores Avro, Protobuf and JSON schemas."), "schemaRegistry",
                 SchemasPage::tr(
                     "Serves Confluent's API on port 8081. You can change this later on the Schemas page."),
                 [](api::ClusterLayout& layout, bool on) { layout.schema_registry = on; }}};

@@ -213,7 +213,7 @@ ServiceSettings sqlSettings() {
     return {.title = u"SQL"_s,
             .objectName = "contextSql",
             .providers = {ksqldb, managed},
-            .layoutSwitch = {SqlPage::tr("Enable SQL"), "streamingSql",
+            .layoutSwitch = {SqlPage::tr("Queries and joins topics. Needs Java."), "streamingSql",
                              SqlPage::tr("Runs a SQL server on port 8088. It needs Java 17 or later, and a "
                                          "download from the SQL page."),
                              [](api::ClusterLayout& layout, bool on) { layout.sql_servers = on ? 1 : 0; }}};

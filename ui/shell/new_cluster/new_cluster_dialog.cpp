@@ -60,6 +60,24 @@ QLabel* caption(const QString& text, QWidget* buddy, QWidget* parent) {
     return label;
 }
 
+/// Adds the check box of an optional feature, with one line of explanation below it.
+QCheckBox* addOption(Card& card, const QString& title, const char* name, const QString& summary,
+                     const QString& toolTip) {
+    auto* box = new QCheckBox(title, &card);
+    box->setObjectName(QLatin1StringView(name));
+    box->setToolTip(toolTip);
+    box->setAccessibleDescription(summary);
+    QLabel* note = caption(summary, nullptr, &card);
+    note->setWordWrap(true);
+    note->setContentsMargins(22, 0, 0, 0); // Aligned with the text of the check box.
+    auto* lines = new QVBoxLayout;
+    lines->setSpacing(0);
+    lines->addWidget(box);
+    lines->addWidget(note);
+    card.body()->addLayout(lines);
+    return box;
+}
+
 } // namespace
 
 NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent) : QDialog(parent) {
@@ -132,7 +150,7 @@ QWidget* NewClusterDialog::buildForm() {
     name_ = new QLineEdit(QString::fromStdString(draft_.layout().name), form);
     name_->setObjectName(u"name"_s);
     name_->setMaxLength(100);
-    name_->setMinimumWidth(fontMetrics().averageCharWidth() * 34);
+    name_->setMinimumWidth(fontMetrics().averageCharWidth() * 26);
     nameErrorLabel_ = new QLabel(form);
     nameErrorLabel_->setObjectName(u"nameProblem"_s);
     nameErrorLabel_->setWordWrap(true);
@@ -141,12 +159,11 @@ QWidget* NewClusterDialog::buildForm() {
     style::styleLabel(nameErrorLabel_, style::Text::caption, style::Tone::bad);
     folder_ = new QLineEdit(form);
     folder_->setObjectName(u"folder"_s);
-    folder_->setMinimumWidth(fontMetrics().averageCharWidth() * 44);
     auto* choose = new QPushButton(tr("Choose…"), form);
     choose->setAutoDefault(false);
     connect(choose, &QPushButton::clicked, this, &NewClusterDialog::chooseFolder);
     freeSpaceLabel_ = new QLabel(form);
-    style::setTone(freeSpaceLabel_, style::Tone::muted);
+    style::styleLabel(freeSpaceLabel_, style::Text::caption);
 
     azCountButtons_ = new QButtonGroup(this);
     auto* zones = new QHBoxLayout;
@@ -165,12 +182,9 @@ QWidget* NewClusterDialog::buildForm() {
     storage_->setValue(draft_.storageGib());
     storage_->setMinimumWidth(fontMetrics().averageCharWidth() * 16);
     storage_->setToolTip(tr("The size of each broker's volume. No disk space is reserved."));
-    QCheckBox* volumeLimit = makeVolumeLimitCheckBox(form);
-    connect(volumeLimit, &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
-    tieredCheckBox_ = new QCheckBox(tr("Tiered storage"), form);
 
     auto* grid = new QGridLayout(form);
-    grid->setContentsMargins(24, 14, 24, 6);
+    grid->setContentsMargins(24, 12, 24, 0);
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(4);
     grid->addWidget(caption(tr("Name"), name_, form), 0, 0);
@@ -182,52 +196,39 @@ QWidget* NewClusterDialog::buildForm() {
     place->addWidget(folder_, 1);
     place->addWidget(choose);
     grid->addLayout(place, 1, 1);
-    grid->addWidget(freeSpaceLabel_, 1, 2);
-    grid->addWidget(caption(tr("Availability zones"), azCountButtons_->button(1), form), 3, 0);
-    auto* zonesRow = new QHBoxLayout;
-    zonesRow->addLayout(zones);
-    zonesRow->addStretch(1);
-    grid->addLayout(zonesRow, 4, 0);
-    grid->addWidget(caption(tr("Storage per broker"), storage_, form), 3, 1);
-    auto* storageRow = new QHBoxLayout;
-    storageRow->setSpacing(12);
-    storageRow->addWidget(storage_);
-    storageRow->addWidget(volumeLimit);
-    storageRow->addWidget(tieredCheckBox_, 1, Qt::AlignLeft);
-    grid->addLayout(storageRow, 4, 1, 1, 2);
-    grid->addWidget(buildOptions(), 5, 0, 1, 3);
-    grid->setColumnStretch(2, 1);
+    grid->addWidget(freeSpaceLabel_, 2, 1, Qt::AlignTop);
+    grid->addWidget(caption(tr("Availability zones"), azCountButtons_->button(1), form), 0, 2);
+    grid->addLayout(zones, 1, 2);
+    grid->addWidget(caption(tr("Storage per broker"), storage_, form), 0, 3);
+    grid->addWidget(storage_, 1, 3);
+    grid->setColumnStretch(1, 1);
     return form;
 }
 
-QWidget* NewClusterDialog::buildOptions() {
-    auto* options = new QWidget(this);
-    requireTlsCheckBox_ = new QCheckBox(tr("Require TLS and client authentication"), options);
-    requireTlsCheckBox_->setObjectName(u"secure"_s);
-    requireTlsCheckBox_->setToolTip(
-        tr("You can change listeners, users and ACLs later on the Security page."));
-    connect(requireTlsCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setSecure);
-    auto* row = new QHBoxLayout(options);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(24);
-    row->addWidget(requireTlsCheckBox_);
+QLayout* NewClusterDialog::buildOptions() {
+    auto *services = new Card(tr("Services"), this), *brokers = new Card(tr("Security and storage"), this);
     for (const ServiceSettings& service : standardServices()) {
-        auto* box = new QCheckBox(service.layoutSwitch.label, options);
-        box->setObjectName(QLatin1StringView(service.layoutSwitch.objectName));
-        box->setToolTip(service.layoutSwitch.toolTip);
-        connect(box, &QCheckBox::toggled, this,
-                [this, set = service.layoutSwitch.set](bool on) { draft_.setService(set, on); });
-        row->addWidget(box);
+        const auto& option = service.layoutSwitch;
+        connect(addOption(*services, service.title, option.objectName, option.summary, option.toolTip),
+                &QCheckBox::toggled, this, [this, set = option.set](bool on) { draft_.setService(set, on); });
     }
-    row->addStretch(1);
-    return options;
+    requireTlsCheckBox_ =
+        addOption(*brokers, tr("Require TLS and authentication"), "secure",
+                  tr("Clients need a password or a certificate."),
+                  tr("You can change listeners, users and ACLs later on the Security page."));
+    connect(requireTlsCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setSecure);
+    tieredCheckBox_ = addOption(
+        *brokers, tr("Tiered storage"), "tieredStorage", tr("Moves old segments to a folder or to S3."),
+        tr("Sets remote.log.storage.system.enable. You can also enable it later on the Storage page."));
+    connect(addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
+                      tr("Enforces the storage per broker, as MSK does."), u"enforce_volume_size"_s),
+            &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
+    auto* row = new QHBoxLayout;
+    for (Card* card : {services, brokers}) row->addWidget(card, 1);
+    return row;
 }
 
 QWidget* NewClusterDialog::buildRemoteStore() {
-    tieredCheckBox_->setObjectName(u"tieredStorage"_s);
-    tieredCheckBox_->setToolTip(
-        tr("Lets topics move old segments to a folder or to S3 (remote.log.storage.system.enable). You can "
-           "also enable it later on the Storage page."));
     auto* card = new Card(tr("Tiered storage"), this);
     card->body()->addWidget(remoteStore_ = new RemoteStoreFields({}, card));
     card->hide();
@@ -247,17 +248,19 @@ QWidget* NewClusterDialog::buildBody() {
     canvas_ = new DraftCanvas(draft_, content);
     faultTolerance_ = new FaultToleranceCard(content);
     clients_ = new ClientsCard(content);
-    auto* side = new QVBoxLayout;
-    side->setSpacing(12);
+    auto *main = new QVBoxLayout, *side = new QVBoxLayout;
+    for (QVBoxLayout* column : {main, side}) column->setSpacing(12);
+    main->addWidget(canvas_, 1);
+    main->addLayout(buildOptions());
     side->addWidget(buildRemoteStore());
     side->addWidget(faultTolerance_);
     side->addWidget(clients_);
     side->addStretch(1);
     auto* row = new QHBoxLayout(content);
-    row->setContentsMargins(24, 8, 24, 16);
-    row->setSpacing(20);
-    row->addWidget(canvas_, 3);
-    row->addLayout(side, 2);
+    row->setContentsMargins(24, 6, 24, 12);
+    row->setSpacing(12);
+    row->addLayout(main, 5);
+    row->addLayout(side, 3);
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);

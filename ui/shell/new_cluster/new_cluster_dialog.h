@@ -42,7 +42,7 @@ signals:
 private:
     QWidget* buildHeader();
     QWidget* buildForm();
-    QWidget* buildOptions();
+    QLayout* buildOptions();
     QWidget* buildRemoteStore();
     QWidget* buildBody();
     QWidget* buildFooter();
