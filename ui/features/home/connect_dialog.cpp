@@ -294,7 +294,8 @@ QString ConnectDialog::bootstrap() const {
         if (it.kind == listener() && !it.bootstrap.empty())
             return qt(fromOutside_->isChecked() && !it.public_bootstrap.empty() ? it.public_bootstrap
                                                                                 : it.bootstrap);
-    return qt(row.bootstrap);
+    // The cluster's own address has the plaintext port, which no other listener must show.
+    return listener() == api::ListenerKind::plaintext ? qt(row.bootstrap) : QString();
 }
 
 void ConnectDialog::chooseListener() {
