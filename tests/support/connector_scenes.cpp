@@ -62,6 +62,11 @@ std::vector<Scene> connectorScenes() {
         {"dialog-connector-plugin", [](F& f) { connectScene(f, {u"plugins"_s}, "addPlugin"); }},
         {"dialog-connector-skip", [](F& f) { connectScene(f, {u"connectors"_s}, "skipRecord"); }},
         {"dialog-connector-new", [](F& f) { connectScene(f, {u"connectors"_s}, "createConnector"); }},
+        {"dialog-connector-chosen",
+         [](F& f) {
+             connectScene(f, {u"connectors"_s}, "createConnector");
+             f.find<QAbstractButton>("io.debezium.connector.mysql.MySqlConnector")->click();
+         }},
         {"dialog-connector-settings", [](F& f) { connectorEditorScene(f, 0, 0); }},
         {"dialog-connector-transforms", [](F& f) { connectorEditorScene(f, 0, 1); }},
         {"dialog-connector-text", [](F& f) { connectorEditorScene(f, 0, 2); }},

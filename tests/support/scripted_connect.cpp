@@ -12,6 +12,7 @@ using Health = api::ConnectorHealth;
 using Package = api::PluginPackage;
 constexpr const char* mysql = "io.debezium.connector.mysql.MySqlConnector";
 constexpr const char* opensearch = "io.riparium.connect.opensearch.OpenSearchSinkConnector";
+constexpr const char* snowflake = "com.snowflake.kafka.connector.SnowflakeSinkConnector";
 constexpr const char* worker = "127.10.1.201:8083";
 
 api::ConnectorStatus running(const api::ConnectorRef& ref, api::ConnectProperties config) {
@@ -98,7 +99,7 @@ ScriptedConnect::ScriptedConnect() {
                  "Apache-2.0",
                  "Loads records into tables.",
                  Package::Origin::vendor,
-                 {},
+                 {snowflake},
                  "",
                  170 << 20}};
 }
@@ -154,11 +155,16 @@ api::ResponseBody ScriptedConnect::run(const api::Command& command) {
     using namespace connect_samples;
     using Type = api::ConnectPlugin::Type;
     if (command.is<api::ListConnectors>()) return api::ConnectorsResponse{connectors};
-    if (command.is<api::ListConnectPlugins>())
-        return api::ConnectPluginsResponse{
+    if (command.is<api::ListConnectPlugins>()) {
+        api::ConnectPluginsResponse listed{
             {{mysql, "3.7.1", Type::source},
              {opensearch, "1", Type::sink},
+             {"com.example.TicketSourceConnector", "1", Type::source},
              {"org.apache.kafka.connect.transforms.RegexRouter", "4.3.1", Type::transformation}}};
+        if (packages[2].state == Package::State::installed)
+            listed.plugins.push_back({snowflake, "3.3.0", Type::sink});
+        return listed;
+    }
     if (const auto* it = command.get_if<api::ValidateConnector>()) return validate(it->config);
     if (const auto* it = command.get_if<api::PreviewConnector>()) return preview(*it);
     if (const auto* it = command.get_if<api::DescribeConnectorOffsets>()) {

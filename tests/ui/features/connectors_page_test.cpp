@@ -10,6 +10,7 @@
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/dead_letter_tab.h"
+#include "ui/features/connectors/editor/connector_gallery.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
 #include "ui/features/page_fixture.h"
 #include "ui/features/tables.h"
@@ -129,6 +130,47 @@ private slots:
         it.answer(it.session->last, rig::page({record}, false));
         it.answer(it.session->last, rig::page({}, true));
         QVERIFY(tab.findChild<ui::DataTable*>()->csv().contains(R"("in-2, offset 7",<xml>,Not JSON)"));
+    }
+    void the_gallery_is_searched_by_keyboard_and_installs_a_missing_plugin() {
+        ConnectorsFixture f;
+        f.click("createConnector");
+        const auto offered = [&f] {
+            QStringList names;
+            for (const auto* card : f.find<QDialog>("connectorEditor")
+                                        ->findChild<ui::ConnectorGallery*>()
+                                        ->findChildren<QPushButton*>())
+                if (card->objectName().contains(u'.')) names << card->accessibleName();
+            return names.join(u'|');
+        };
+        QCOMPARE(offered(), u"MySQL source|TicketSourceConnector source|OpenSearch sink|Snowflake sink"_s);
+        QVERIFY(f.says("Installed") && f.says("Download, 170") && !f.isShown("saveConnector"));
+        QWidget* editor = f.find<QDialog>("connectorEditor");
+        QTest::keyClicks(editor->focusWidget(), u"sink"_s);
+        f.settle();
+        QCOMPARE(offered(), u"OpenSearch sink|Snowflake sink"_s);
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down, Qt::Key_Return})
+            QTest::keyClick(editor->focusWidget(), key);
+        QCOMPARE(f.script.count<api::InstallPlugin>(), 0);
+        f.click("confirmInstall");
+        QVERIFY(f.says("Waiting for Kafka Connect to load SnowflakeSinkConnector"));
+        QTRY_VERIFY((f.settle(), f.isShown("topics")));
+        f.click("changeConnectorClass");
+        QVERIFY(!f.says("Download, 170"));
+        f.click("pasteConfiguration");
+        QVERIFY(f.isShown("connectorText"));
+    }
+    void a_new_connector_shows_errors_only_at_touched_fields() {
+        ConnectorsFixture f;
+        f.click("createConnector");
+        f.click("io.debezium.connector.mysql.MySqlConnector");
+        const auto isRed = [&f](const char* key) {
+            return f.find<QLineEdit>(key)->property("invalid").toBool();
+        };
+        QVERIFY(f.says("Still to fill in: database.password") && !f.says("A value is required."));
+        f.enter("database.hostname", {});
+        QVERIFY(isRed("database.hostname") && !isRed("database.password"));
+        f.click("saveConnector");
+        QVERIFY(isRed("database.password"));
     }
     void the_form_validates_at_the_field_and_keeps_passwords_out_of_the_text() {
         ConnectorsFixture f;

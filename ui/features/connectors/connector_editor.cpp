@@ -4,11 +4,14 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/core/widgets/card.h"
+#include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/editor/config_text_tab.h"
+#include "ui/features/connectors/editor/connector_gallery.h"
 #include "ui/features/connectors/editor/preview_tab.h"
 #include "ui/features/connectors/editor/transforms_tab.h"
 #include "ui/features/connectors/tab_parts.h"
@@ -24,9 +27,7 @@ using namespace Qt::StringLiterals;
 
 void ConnectorEditor::start(ClusterContext& cluster, QWidget* owner, const std::string& className) {
     auto* editor = new ConnectorEditor(cluster, {}, owner->window());
-    connect(editor->draft_, &ConnectorDraft::pluginsLoaded, editor, [editor, className] {
-        if (!editor->draft_->config().contains("connector.class")) editor->chooseClass(className);
-    });
+    className.empty() ? editor->setStep(Step::choosing) : editor->chooseClass(className);
     openDialog(cluster, editor);
 }
 
@@ -47,8 +48,19 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
                                    : tr("Edit connector %1").arg(qt(existing.ref.name)));
     QVBoxLayout* column = beginDialog(this, windowTitle(), qt(existing.connector_class));
     column->addWidget(identity_ = buildIdentity());
-    identity_->setVisible(draft_->isNew());
     buildTabs();
+    if (draft_->isNew()) {
+        column->addWidget(gallery_ = new ConnectorGallery(cluster, *draft_, this), 1);
+        connect(gallery_, &ConnectorGallery::chosen, this, &ConnectorEditor::chooseClass);
+        connect(gallery_, &ConnectorGallery::pasteRequested, this, [this] {
+            setStep(Step::editing);
+            tabs_->setCurrentWidget(text_);
+            text_->findChild<QPlainTextEdit*>()->setFocus();
+        });
+    }
+    reloadTimer_.setSingleShot(true);
+    connect(&reloadTimer_, &QTimer::timeout, draft_, &ConnectorDraft::loadPlugins);
+    connect(draft_, &ConnectorDraft::pluginsLoaded, this, &ConnectorEditor::onPluginsLoaded);
     column->addWidget(tabs_, 1);
     column->addWidget(notices_ = makePlainLabel("editorNotices", style::Tone::muted, this));
     column->addWidget(status_ = makePlainLabel("validationStatus", style::Tone::muted, this));
@@ -64,18 +76,19 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
 }
 
 QWidget* ConnectorEditor::buildIdentity() {
-    auto* identity = new QWidget(this);
-    class_ = new Choice(tr("Connector class"), {}, identity);
-    class_->setObjectName(u"connectorClass"_s);
+    auto* identity = new Card(this);
+    style::styleLabel(product_ = new ElidedLabel(Qt::ElideRight, identity), style::Text::title);
+    style::setTone(class_ = new ElidedLabel(identity), style::Tone::muted);
+    for (QLabel* label : {product_, class_}) label->setTextFormat(Qt::PlainText);
+    QPushButton* change =
+        makeLinkButton(tr("Change…"), "changeConnectorClass", identity, [this] { setStep(Step::choosing); });
     name_ = new QLineEdit(identity);
     name_->setObjectName(u"connectorName"_s);
     name_->setAccessibleName(tr("Name"));
-    QHBoxLayout* row = lineOf({new QLabel(tr("Connector class")), class_, new QLabel(tr("Name")), name_}, {});
+    name_->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
+    QHBoxLayout* row = lineOf({product_, change, class_}, {new QLabel(tr("Name")), name_});
     row->setStretchFactor(class_, 1);
-    row->setStretchFactor(name_, 1);
-    row->setContentsMargins(0, 0, 0, 0);
-    identity->setLayout(row);
-    connect(class_, &QComboBox::activated, this, [this] { chooseClass(class_->text()); });
+    identity->body()->addLayout(row);
     connect(name_, &QLineEdit::textEdited, this, [this](const QString& name) {
         draft_->setValue("name", name.trimmed());
         text_->load();
@@ -91,6 +104,7 @@ void ConnectorEditor::buildTabs() {
     tabs_->addTab(text_ = new ConfigTextTab(*draft_, this), tr("Text"));
     if (!cluster_.isExternal())
         tabs_->addTab(new PreviewTab(cluster_, *draft_, existing_, this), tr("Preview"));
+    connect(text_, &ConfigTextTab::edited, draft_, &ConnectorDraft::showAllErrors);
     connect(text_, &ConfigTextTab::edited, this, &ConnectorEditor::refresh);
     connect(tabs_, &QTabWidget::currentChanged, this, [this, wasText = false]() mutable {
         if (std::exchange(wasText, tabs_->currentWidget() == text_)) draft_->validate();
@@ -104,12 +118,35 @@ void ConnectorEditor::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) QDialog::keyPressEvent(event);
 }
 
+void ConnectorEditor::setStep(Step step) {
+    step_ = step;
+    awaitedClass_.clear();
+    refresh();
+    if (step == Step::choosing) gallery_->setFocus();
+}
+
 void ConnectorEditor::chooseClass(const std::string& className) {
-    const auto plugin = std::ranges::find(draft_->plugins(), className, &api::ConnectPlugin::class_name);
-    if (plugin == draft_->plugins().end() || qt(className) == settingOf(draft_->config(), "connector.class"))
-        return;
-    api::ConnectProperties config = startingConfig(
-        *plugin, cluster_.isExternal() ? cluster_.bridge().cluster().bootstrap : std::string());
+    awaitedClass_ = className;
+    step_ = Step::choosing;
+    onPluginsLoaded();
+}
+
+void ConnectorEditor::onPluginsLoaded() {
+    const auto plugin = std::ranges::find(draft_->plugins(), awaitedClass_, &api::ConnectPlugin::class_name);
+    if (plugin != draft_->plugins().end()) return startDraft(*plugin);
+    // The workers restart after an installation, and do not respond until they have loaded the plugin.
+    if (step_ == Step::choosing && (!awaitedClass_.empty() || draft_->plugins().empty()))
+        reloadTimer_.start(500);
+    refresh();
+}
+
+void ConnectorEditor::startDraft(const api::ConnectPlugin& plugin) {
+    const std::string& className = plugin.class_name;
+    setStep(Step::editing);
+    name_->setFocus();
+    if (qt(className) == settingOf(draft_->config(), "connector.class")) return;
+    api::ConnectProperties config =
+        startingConfig(plugin, cluster_.isExternal() ? cluster_.bridge().cluster().bootstrap : std::string());
     if (name_->text().isEmpty() || name_->text() == proposedName_) {
         proposedName_ = simpleClassName(className)
                             .remove(u"Connector"_s)
@@ -122,52 +159,57 @@ void ConnectorEditor::chooseClass(const std::string& className) {
     draft_->validate();
 }
 
-void ConnectorEditor::showIdentity() {
-    using Type = api::ConnectPlugin::Type;
-    const QString chosen = settingOf(draft_->config(), "connector.class");
-    Choice::Items items;
-    for (const api::ConnectPlugin& plugin : draft_->plugins())
-        if (plugin.type == Type::source || plugin.type == Type::sink)
-            items.emplaceBack(simpleClassName(plugin.class_name), qt(plugin.class_name));
-    if (std::ranges::count(draft_->plugins(), chosen.toStdString(), &api::ConnectPlugin::class_name) == 0)
-        items.emplaceFront(chosen.isEmpty() ? tr("Choose…") : chosen, chosen);
-    class_->setItems(items);
-    class_->choose(chosen);
-    if (const QString name = qt(draft_->ref().name); name != name_->text().trimmed()) name_->setText(name);
-}
-
-void ConnectorEditor::refresh() {
-    showIdentity();
-    const bool editing = step_ == Step::editing, hasClass = draft_->config().contains("connector.class");
-    identity_->setEnabled(editing && text_->isValid());
-    tabs_->setEnabled(editing);
-    tabs_->tabBar()->setEnabled(text_->isValid());
-    setOptionalText(notices_, toStringList(draft_->notices()).join(u'\n'));
-    const QStringList invalid = draft_->invalidKeys();
-    const auto showStatus = [this](const QString& text, style::Tone tone = style::Tone::muted) {
+void ConnectorEditor::showStatus() {
+    const auto show = [this](const QString& text, style::Tone tone = style::Tone::muted) {
         setOptionalText(status_, text);
         style::setTone(status_, tone);
     };
-    if (step_ == Step::saving)
-        showStatus(tr("Saving…"));
+    const QStringList invalid = draft_->invalidKeys();
+    const auto isShown = [this](const QString& key) { return draft_->showsErrorsOf(key.toStdString()); };
+    if (!awaitedClass_.empty())
+        show(tr("Waiting for Kafka Connect to load %1… %2")
+                 .arg(simpleClassName(awaitedClass_), draft_->failure()));
+    else if (step_ == Step::choosing)
+        show(draft_->plugins().empty() ? tr("Waiting for Kafka Connect… %1").arg(draft_->failure())
+                                       : QString());
+    else if (step_ == Step::saving)
+        show(tr("Saving…"));
     else if (draft_->isValidating())
-        showStatus(tr("Validating…"));
+        show(tr("Validating…"));
     else if (!draft_->failure().isEmpty())
-        showStatus(draft_->failure(), style::Tone::bad);
-    else if (!hasClass)
-        showStatus(draft_->plugins().empty() ? tr("Waiting for Kafka Connect…")
-                                             : tr("Choose a connector class, or paste a configuration on the "
-                                                  "Text tab. Each plugin that you install adds classes."));
+        show(draft_->failure(), style::Tone::bad);
+    else if (!draft_->config().contains("connector.class"))
+        show(tr("The configuration needs a connector.class."));
     else if (tabs_->currentWidget() == text_)
-        showStatus(tr("The configuration is validated when you save it or leave this tab."));
+        show(tr("The configuration is validated when you save it or leave this tab."));
+    else if (std::ranges::any_of(invalid, isShown))
+        show(tr("Check these settings: %1").arg(invalid.join(u", "_s)), style::Tone::bad);
     else if (!invalid.isEmpty())
-        showStatus(tr("Check these settings: %1").arg(invalid.join(u", "_s)), style::Tone::bad);
+        show(tr("Still to fill in: %1").arg(invalid.join(u", "_s)));
     else
-        showStatus(tr("The configuration is valid."), style::Tone::ok);
-    enableUnless(save_, !editing || !hasClass        ? status_->text()
-                        : !text_->isValid()          ? tr("Correct the text first.")
-                        : draft_->ref().name.empty() ? tr("Enter a name.")
-                                                     : QString());
+        show(tr("The configuration is valid."), style::Tone::ok);
+}
+
+void ConnectorEditor::refresh() {
+    const bool editing = step_ == Step::editing, choosing = step_ == Step::choosing;
+    const QString className = settingOf(draft_->config(), "connector.class");
+    product_->setText(className.isEmpty() ? tr("Any connector")
+                                          : connectorProductName(className.toStdString()));
+    class_->setText(className);
+    if (const QString name = qt(draft_->ref().name); name != name_->text().trimmed()) name_->setText(name);
+    if (gallery_) gallery_->setVisible(choosing);
+    identity_->setVisible(gallery_ && !choosing);
+    for (QWidget* part : std::initializer_list<QWidget*>{tabs_, save_}) part->setVisible(!choosing);
+    identity_->setEnabled(editing && text_->isValid());
+    tabs_->setEnabled(editing);
+    tabs_->tabBar()->setEnabled(text_->isValid());
+    setOptionalText(notices_, choosing ? QString() : toStringList(draft_->notices()).join(u'\n'));
+    showStatus();
+    enableUnless(save_, choosing                          ? tr("Choose a connector first.")
+                        : !editing || className.isEmpty() ? status_->text()
+                        : !text_->isValid()               ? tr("Correct the text first.")
+                        : draft_->ref().name.empty()      ? tr("Enter a name.")
+                                                          : QString());
 }
 
 void ConnectorEditor::save() {
@@ -180,8 +222,8 @@ void ConnectorEditor::onValidated() {
     if (step_ != Step::validating) return;
     // Only errors at keys prevent saving, because MSK Connect cannot validate at all.
     const QStringList invalid = draft_->invalidKeys();
-    step_ = invalid.isEmpty() ? Step::saving : Step::editing;
-    refresh();
+    draft_->showAllErrors();
+    setStep(invalid.isEmpty() ? Step::saving : Step::editing);
     if (!invalid.isEmpty()) {
         tabs_->setCurrentWidget(form_);
         form_->search({});
@@ -195,8 +237,7 @@ void ConnectorEditor::onValidated() {
 }
 
 void ConnectorEditor::onSaved(const QString& failure) {
-    step_ = Step::editing;
-    refresh();
+    setStep(Step::editing);
     if (!failure.isEmpty()) return banner_->showMessage(Banner::Kind::bad, failure);
     accept();
     if (draft_->isNew())

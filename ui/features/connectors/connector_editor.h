@@ -8,19 +8,20 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QTabWidget>
+#include <QTimer>
 
 namespace ui {
 
 class Banner;
-class Choice;
 class ConfigTextTab;
 class ConnectorDraft;
+class ConnectorGallery;
 class SettingsForm;
 
 class ConnectorEditor : public QDialog {
     Q_OBJECT
 public:
-    /// If `className` is empty, the user chooses the class. Shows the connector once it is created.
+    /// If `className` is empty, it starts with the gallery. Shows the connector once it is created.
     static void start(ClusterContext& cluster, QWidget* owner, const std::string& className = {});
     /// With a `key`, the form starts with a search for it.
     static void edit(ClusterContext& cluster, QWidget* owner, const api::ConnectorStatus& connector,
@@ -31,29 +32,35 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    enum class Step { choosing, editing, validating, saving };
     ConnectorEditor(ClusterContext& cluster, const api::ConnectorStatus& existing, QWidget* parent);
     QWidget* buildIdentity();
     void buildTabs();
+    /// Waits until the workers have loaded the class.
     void chooseClass(const std::string& className);
-    void showIdentity();
+    void onPluginsLoaded();
+    void startDraft(const api::ConnectPlugin& plugin);
+    void showStatus();
     void refresh();
+    void setStep(Step step);
     void save();
     void onValidated();
     void onSaved(const QString& failure);
 
-    enum class Step { editing, validating, saving };
     ClusterContext& cluster_;
     api::ConnectorStatus existing_;
     ConnectorDraft* draft_;
     Step step_ = Step::editing;
-    QString proposedName_; ///< It follows the class until the user changes it.
+    std::string awaitedClass_;
+    QTimer reloadTimer_;
+    ConnectorGallery* gallery_ = nullptr; ///< Null for an existing connector.
+    QString proposedName_;                ///< It follows the class until the user changes it.
     QWidget* identity_;
-    Choice* class_;
     QLineEdit* name_;
     QTabWidget* tabs_;
     SettingsForm* form_;
     ConfigTextTab* text_;
-    QLabel *notices_, *status_;
+    QLabel *product_, *class_, *notices_, *status_;
     Banner* banner_;
     QPushButton* save_;
 };

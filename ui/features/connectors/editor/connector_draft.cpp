@@ -11,15 +11,23 @@ namespace ui {
 
 ConnectorDraft::ConnectorDraft(ClusterContext& cluster, const api::ConnectorStatus& existing, QObject* parent)
     : QObject(parent), cluster_(cluster), existing_(existing.ref), config_(existing.config) {
-    cluster.bridge().submit(api::ListConnectPlugins{existing_.group}, this,
-                            [this](const api::ResponseBody& response) {
-                                if (const auto* failed = response.get_if<api::Failed>())
-                                    failure_ = failureMessage(*failed);
-                                if (const auto* listed = response.get_if<api::ConnectPluginsResponse>())
-                                    plugins_ = listed->plugins;
-                                emit changed();
-                                emit pluginsLoaded();
-                            });
+    loadPlugins();
+}
+
+void ConnectorDraft::loadPlugins() {
+    cluster_.bridge().submit(api::ListConnectPlugins{existing_.group}, this,
+                             [this](const api::ResponseBody& response) {
+                                 const auto* failed = response.get_if<api::Failed>();
+                                 failure_ = failed ? failureMessage(*failed) : QString();
+                                 if (const auto* listed = response.get_if<api::ConnectPluginsResponse>())
+                                     plugins_ = listed->plugins;
+                                 emit changed();
+                                 emit pluginsLoaded();
+                             });
+}
+
+void ConnectorDraft::showAllErrors() {
+    if (!std::exchange(showsAllErrors_, true)) emit changed();
 }
 
 api::ConnectorRef ConnectorDraft::ref() const {
@@ -35,6 +43,8 @@ void ConnectorDraft::setConfig(api::ConnectProperties config) {
         request_.discard();
         validating_ = false;
         validation_ = {};
+        edited_ = touched_ = {};
+        showsAllErrors_ = !isNew();
         emit classChanged();
     }
     emit changed();
@@ -43,6 +53,7 @@ void ConnectorDraft::setConfig(api::ConnectProperties config) {
 void ConnectorDraft::setValue(const std::string& key, const QString& value) {
     const api::SchemaRegistryRow& registry =
         cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>();
+    edited_.insert(key);
     changeSetting(config_, key, value.toStdString(),
                   registry.kind == api::SchemaRegistryRow::Kind::confluent ? registry.url : std::string());
 }
@@ -52,8 +63,9 @@ void ConnectorDraft::validate() {
     validating_ = true;
     emit changed();
     request_.submit(cluster_, api::ValidateConnector{ref(), config_},
-                    [this](const api::ResponseBody& response) {
+                    [this, edited = edited_](const api::ResponseBody& response) {
                         validating_ = false;
+                        touched_ = edited;
                         const auto* failed = response.get_if<api::Failed>();
                         failure_ = failed ? failureMessage(*failed) : QString();
                         for (api::ConnectorConfigKey& key : validation_.keys) key.errors.clear();

@@ -7,6 +7,7 @@
 
 #include <QObject>
 #include <QStringList>
+#include <set>
 
 namespace ui {
 
@@ -30,10 +31,14 @@ public:
     std::vector<api::ConnectorConfigKey> keys() const;
     /// The keys that had errors in the last validation.
     QStringList invalidKeys() const;
+    /// A new connector shows a key's errors only after its value was edited, or after showAllErrors().
+    bool showsErrorsOf(const std::string& key) const { return showsAllErrors_ || touched_.contains(key); }
+    void showAllErrors();
     const std::vector<std::string>& notices() const { return validation_.notices; }
     /// Why the last validation or the list of plugins failed, or an empty string.
     const QString& failure() const { return failure_; }
     const std::vector<api::ConnectPlugin>& plugins() const { return plugins_; }
+    void loadPlugins();
 
 signals:
     void pluginsLoaded();
@@ -53,6 +58,8 @@ private:
     api::ConnectorValidationResponse validation_;
     LatestRequest request_;
     bool validating_ = false;
+    bool showsAllErrors_ = !isNew();
+    std::set<std::string> edited_, touched_; ///< An edited key is touched once it has been validated.
     QString failure_;
 };
 

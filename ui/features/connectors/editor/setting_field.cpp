@@ -56,7 +56,8 @@ SettingField::SettingField(const QString& key, const QString& label, QWidget* pa
             Qt::QueuedConnection);
 }
 
-void SettingField::set(const api::ConnectorConfigKey& key, const QString& text) {
+void SettingField::set(const api::ConnectorConfigKey& key, const QString& text, bool showErrors) {
+    const bool isInvalid = showErrors && !key.errors.empty();
     if (text != value()) {
         const QSignalBlocker quiet(edit_);
         hasStoredSecret_ = text == qt(api::masked_secret);
@@ -69,14 +70,14 @@ void SettingField::set(const api::ConnectorConfigKey& key, const QString& text) 
     edit_->setPlaceholderText(hasStoredSecret_ ? tr("Hidden. Type to replace it.")
                               : isSecret       ? QString()
                                                : qt(key.default_value.value_or("")));
-    name_->setText(key.required ? label_ + u" *"_s : label_);
+    name_->setText(key.required || (text.isEmpty() && !key.errors.empty()) ? label_ + u" *"_s : label_);
     static const QRegularExpression markup(u"</?(?:code|p|br|b|i|em|ul|li|a)\\b[^<>]*>"_s);
     setOptionalText(help_, qt(key.documentation).remove(markup).simplified());
     edit_->setToolTip(help_->text());
-    setOptionalText(error_, toStringList(key.errors).join(u'\n'));
-    edit_->setAccessibleDescription(key.errors.empty() ? help_->text() : error_->text());
-    if (edit_->property("invalid").toBool() == key.errors.empty())
-        style::setStyleProperty(edit_, "invalid", !key.errors.empty());
+    setOptionalText(error_, isInvalid ? toStringList(key.errors).join(u'\n') : QString());
+    edit_->setAccessibleDescription(isInvalid ? error_->text() : help_->text());
+    if (edit_->property("invalid").toBool() != isInvalid)
+        style::setStyleProperty(edit_, "invalid", isInvalid);
     const QStringList values =
         key.type == "BOOLEAN" ? QStringList{u"true"_s, u"false"_s} : toStringList(key.recommended_values);
     if (values != suggestions_->stringList()) suggestions_->setStringList(values);

@@ -14,7 +14,8 @@ class SettingField : public QWidget {
 public:
     /// `key` is also the object name of the line edit.
     SettingField(const QString& key, const QString& label, QWidget* parent);
-    void set(const api::ConnectorConfigKey& key, const QString& value);
+    /// Without `showErrors`, a key that has errors is only marked as required.
+    void set(const api::ConnectorConfigKey& key, const QString& value, bool showErrors);
 
 signals:
     /// Emitted on each keystroke. An empty value means the default.

@@ -119,7 +119,7 @@ void SettingsForm::refresh() {
         SettingField* field = fieldFor(key.name);
         const int position = static_cast<int>(shown.size());
         if (!shown.insert(field).second) continue;
-        field->set(key, settingOf(draft_.config(), key.name));
+        field->set(key, settingOf(draft_.config(), key.name), draft_.showsErrorsOf(key.name));
         fields_->removeWidget(field);
         fields_->insertWidget(position, field);
         setTabOrder(std::exchange(previous, field->focusProxy()), field->focusProxy());
