@@ -1,11 +1,6 @@
 #include "ui/features/connectors/connector_editor.h"
 
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
@@ -14,10 +9,8 @@
 #include "ui/features/connectors/editor/connector_gallery.h"
 #include "ui/features/connectors/editor/preview_tab.h"
 #include "ui/features/connectors/editor/transforms_tab.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
-#include <QKeyEvent>
 #include <QRegularExpression>
 #include <algorithm>
 
@@ -41,16 +34,15 @@ void ConnectorEditor::edit(ClusterContext& cluster, QWidget* owner, const api::C
 
 ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorStatus& existing,
                                  QWidget* parent)
-    : QDialog(parent), cluster_(cluster), existing_(existing),
-      draft_(new ConnectorDraft(cluster, existing, this)) {
+    : DialogFrame(existing.ref.name.empty() ? tr("Create connector")
+                                            : tr("Edit connector %1").arg(qt(existing.ref.name)),
+                  qt(existing.connector_class), parent),
+      cluster_(cluster), existing_(existing), draft_(new ConnectorDraft(cluster, existing, this)) {
     setObjectName(u"connectorEditor"_s);
-    setWindowTitle(draft_->isNew() ? tr("Create connector")
-                                   : tr("Edit connector %1").arg(qt(existing.ref.name)));
-    QVBoxLayout* column = beginDialog(this, windowTitle(), qt(existing.connector_class));
-    column->addWidget(identity_ = buildIdentity());
+    body().addWidget(identity_ = buildIdentity());
     buildTabs();
     if (draft_->isNew()) {
-        column->addWidget(gallery_ = new ConnectorGallery(cluster, *draft_, this), 1);
+        body().addWidget(gallery_ = new ConnectorGallery(cluster, *draft_, this), 1);
         connect(gallery_, &ConnectorGallery::chosen, this, &ConnectorEditor::chooseClass);
         connect(gallery_, &ConnectorGallery::pasteRequested, this, [this] {
             setStep(Step::editing);
@@ -61,34 +53,40 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
     reloadTimer_.setSingleShot(true);
     connect(&reloadTimer_, &QTimer::timeout, draft_, &ConnectorDraft::loadPlugins);
     connect(draft_, &ConnectorDraft::pluginsLoaded, this, &ConnectorEditor::onPluginsLoaded);
-    column->addWidget(tabs_, 1);
-    column->addWidget(notices_ = makePlainLabel("editorNotices", style::Tone::muted, this));
-    column->addWidget(status_ = makePlainLabel("validationStatus", style::Tone::muted, this));
-    column->addWidget(banner_ = new Banner(this));
-    save_ = endDialog(this, draft_->isNew() ? tr("Create connector") : tr("Save and restart tasks"),
-                      "primary"_L1, [this] { save(); });
-    save_->setObjectName(u"saveConnector"_s);
-    addSubmitShortcut(*this, [this] { save_->click(); });
+    body().addWidget(tabs_, 1);
+    notices_ = withName(addText({}, style::Tone::muted), "editorNotices");
+    status_ = withName(addText({}), "validationStatus");
+    withName(setSubmit(draft_->isNew() ? tr("Create connector") : tr("Save and restart tasks"),
+                       [this] { save(); }),
+             "saveConnector");
+    setEnterButton(nullptr); // Enter only validates a field. Ctrl+Enter saves.
+    addSubmitShortcut(*this, [this] { submit(); });
+    addRule([this] {
+        return step_ == Step::choosing  ? tr("Choose a connector first.")
+               : step_ != Step::editing ? tr("Saving…")
+               : !text_->isValid()      ? tr("Correct the text first.")
+               : !draft_->config().contains("connector.class")
+                   ? tr("The configuration needs a connector.class.")
+               : draft_->ref().name.empty() ? tr("Enter a name.")
+                                            : QString();
+    });
     connect(draft_, &ConnectorDraft::changed, this, &ConnectorEditor::refresh);
     connect(draft_, &ConnectorDraft::validated, this, &ConnectorEditor::onValidated);
-    resizeInCharacters(this, 125, 42);
+    resizeInCharacters(125, 42);
     refresh();
 }
 
 QWidget* ConnectorEditor::buildIdentity() {
     auto* identity = new Card(this);
     style::styleLabel(product_ = new ElidedLabel(Qt::ElideRight, identity), style::Text::title);
-    style::setTone(class_ = new ElidedLabel(identity), style::Tone::muted);
-    for (QLabel* label : {product_, class_}) label->setTextFormat(Qt::PlainText);
+    class_ = makeSummary(identity);
     QPushButton* change =
         makeLinkButton(tr("Change…"), "changeConnectorClass", identity, [this] { setStep(Step::choosing); });
     name_ = new QLineEdit(identity);
     name_->setObjectName(u"connectorName"_s);
     name_->setAccessibleName(tr("Name"));
     name_->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
-    QHBoxLayout* row = lineOf({product_, change, class_}, {new QLabel(tr("Name")), name_});
-    row->setStretchFactor(class_, 1);
-    identity->body()->addLayout(row);
+    identity->body()->addLayout(lineOf({product_, change, class_}, {new QLabel(tr("Name")), name_}));
     connect(name_, &QLineEdit::textEdited, this, [this](const QString& name) {
         draft_->setValue("name", name.trimmed());
         text_->load();
@@ -112,10 +110,6 @@ void ConnectorEditor::buildTabs() {
         if (auto* preview = qobject_cast<PreviewTab*>(tabs_->currentWidget())) preview->run();
         refresh();
     });
-}
-
-void ConnectorEditor::keyPressEvent(QKeyEvent* event) {
-    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) QDialog::keyPressEvent(event);
 }
 
 void ConnectorEditor::setStep(Step step) {
@@ -172,14 +166,12 @@ void ConnectorEditor::showStatus() {
     else if (step_ == Step::choosing)
         show(draft_->plugins().empty() ? tr("Waiting for Kafka Connect… %1").arg(draft_->failure())
                                        : QString());
-    else if (step_ == Step::saving)
-        show(tr("Saving…"));
+    else if (step_ != Step::editing || !draft_->config().contains("connector.class"))
+        show({});
     else if (draft_->isValidating())
         show(tr("Validating…"));
     else if (!draft_->failure().isEmpty())
         show(draft_->failure(), style::Tone::bad);
-    else if (!draft_->config().contains("connector.class"))
-        show(tr("The configuration needs a connector.class."));
     else if (tabs_->currentWidget() == text_)
         show(tr("The configuration is validated when you save it or leave this tab."));
     else if (std::ranges::any_of(invalid, isShown))
@@ -199,21 +191,16 @@ void ConnectorEditor::refresh() {
     if (const QString name = qt(draft_->ref().name); name != name_->text().trimmed()) name_->setText(name);
     if (gallery_) gallery_->setVisible(choosing);
     identity_->setVisible(gallery_ && !choosing);
-    for (QWidget* part : std::initializer_list<QWidget*>{tabs_, save_}) part->setVisible(!choosing);
+    for (QWidget* part : QWidgetList{tabs_, submitButton()}) part->setVisible(!choosing);
     identity_->setEnabled(editing && text_->isValid());
     tabs_->setEnabled(editing);
     tabs_->tabBar()->setEnabled(text_->isValid());
     setOptionalText(notices_, choosing ? QString() : toStringList(draft_->notices()).join(u'\n'));
     showStatus();
-    enableUnless(save_, choosing                          ? tr("Choose a connector first.")
-                        : !editing || className.isEmpty() ? status_->text()
-                        : !text_->isValid()               ? tr("Correct the text first.")
-                        : draft_->ref().name.empty()      ? tr("Enter a name.")
-                                                          : QString());
+    validate();
 }
 
 void ConnectorEditor::save() {
-    banner_->hide();
     step_ = Step::validating;
     draft_->validate();
 }
@@ -238,7 +225,7 @@ void ConnectorEditor::onValidated() {
 
 void ConnectorEditor::onSaved(const QString& failure) {
     setStep(Step::editing);
-    if (!failure.isEmpty()) return banner_->showMessage(Banner::Kind::bad, failure);
+    if (!failure.isEmpty()) return showError(failure);
     accept();
     if (draft_->isNew())
         cluster_.navigator().open(

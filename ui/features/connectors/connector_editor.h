@@ -2,23 +2,19 @@
 // The dialog that creates or reconfigures a connector. UI thread.
 
 #include "features/kafka_connect/api/connector_status.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
-#include <QDialog>
-#include <QLabel>
-#include <QLineEdit>
 #include <QTabWidget>
 #include <QTimer>
 
 namespace ui {
 
-class Banner;
 class ConfigTextTab;
 class ConnectorDraft;
 class ConnectorGallery;
 class SettingsForm;
 
-class ConnectorEditor : public QDialog {
+class ConnectorEditor : public DialogFrame {
     Q_OBJECT
 public:
     /// If `className` is empty, it starts with the gallery. Shows the connector once it is created.
@@ -26,10 +22,6 @@ public:
     /// With a `key`, the form starts with a search for it.
     static void edit(ClusterContext& cluster, QWidget* owner, const api::ConnectorStatus& connector,
                      const QString& key = {});
-
-protected:
-    /// Enter only validates a field. Ctrl+Enter saves.
-    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     enum class Step { choosing, editing, validating, saving };
@@ -61,8 +53,6 @@ private:
     SettingsForm* form_;
     ConfigTextTab* text_;
     QLabel *product_, *class_, *notices_, *status_;
-    Banner* banner_;
-    QPushButton* save_;
 };
 
 } // namespace ui

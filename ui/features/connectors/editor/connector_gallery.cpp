@@ -1,15 +1,9 @@
 #include "ui/features/connectors/editor/connector_gallery.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
-#include "ui/features/connectors/tab_parts.h"
 
 #include <QShortcut>
 #include <algorithm>
@@ -65,8 +59,8 @@ std::pair<ConnectorProduct, std::ptrdiff_t> findConnectorProduct(const std::stri
     return {*found, found - all.begin()};
 }
 
-QLabel* makeGalleryLabel(QLabel* label, const QString& text, style::Text role, style::Tone tone) {
-    label->setTextFormat(Qt::PlainText);
+QLabel* makeGalleryLabel(const QString& text, style::Text role, style::Tone tone) {
+    auto* label = new ElidedLabel;
     label->setText(text);
     style::styleLabel(label, role, tone);
     return label;
@@ -80,13 +74,13 @@ QString connectorProductName(const std::string& className) {
 
 ConnectorGallery::ConnectorGallery(ClusterContext& cluster, ConnectorDraft& draft, QWidget* parent)
     : QWidget(parent), cluster_(cluster), draft_(draft) {
-    search_ = makeFilterLine(tr("Search connectors"), tr("Search connectors"), this);
+    search_ = new FilterEdit(tr("Search connectors"), this);
     search_->setObjectName(u"connectorSearch"_s);
     setFocusProxy(search_);
     QPushButton* paste = makeLinkButton(tr("Paste a configuration"), "pasteConfiguration", this,
                                         [this] { emit pasteRequested(); });
     auto* scroll = new QScrollArea(this);
-    beginTab(this, lineOf({search_}, {paste}))->addWidget(scroll, 1);
+    beginTab(this, filterBar(search_, {}, {paste}))->addWidget(scroll, 1);
     QVBoxLayout* content = beginScrolling(scroll);
     content->addLayout(grid_ = new QGridLayout);
     content->addStretch();
@@ -136,7 +130,7 @@ void ConnectorGallery::showOffers() {
     for (int row = 0; row < grid_->rowCount(); ++row) grid_->setRowMinimumHeight(row, 0);
     for (const bool sinks : {false, true}) {
         const auto addText = [&](int row, const QString& text, style::Text role, style::Tone tone) {
-            grid_->addWidget(makeGalleryLabel(new ElidedLabel, text, role, tone), row, sinks);
+            grid_->addWidget(makeGalleryLabel(text, role, tone), row, sinks);
         };
         const QString heading = sinks ? tr("Sinks: out of Kafka") : tr("Sources: into Kafka");
         addText(0, heading, style::Text::strong, style::Tone::normal);
@@ -179,11 +173,9 @@ QAbstractButton* ConnectorGallery::makeCard(const Offer& offer) {
     parts->setColumnStretch(1, 1);
     using style::Text, style::Tone;
     parts->addWidget(icon, 0, 0, 2, 1);
-    parts->addWidget(makeGalleryLabel(new ElidedLabel, product.name, Text::strong, Tone::normal), 0, 1);
-    parts->addWidget(makeGalleryLabel(new QLabel, state, Text::caption, isInstalled ? Tone::ok : Tone::muted),
-                     0, 2);
-    parts->addWidget(makeGalleryLabel(new ElidedLabel, product.summary, Text::caption, Tone::muted), 1, 1, 1,
-                     2);
+    parts->addWidget(makeGalleryLabel(product.name, Text::strong, Tone::normal), 0, 1);
+    parts->addWidget(makeLabel(state, card, Text::caption, isInstalled ? Tone::ok : Tone::muted), 0, 2);
+    parts->addWidget(makeGalleryLabel(product.summary, Text::caption, Tone::muted), 1, 1, 1, 2);
     cards_.addButton(card);
     connect(card, &QPushButton::clicked, this,
             [this, name = offer.className, missing = isInstalled ? api::PluginPackage() : *package] {

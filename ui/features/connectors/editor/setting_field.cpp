@@ -3,9 +3,7 @@
 #include "base/secrets/secrets.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/features/connectors/tab_parts.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QAction>
@@ -19,12 +17,11 @@ using namespace Qt::StringLiterals;
 
 SettingField::SettingField(const QString& key, const QString& label, QWidget* parent)
     : QWidget(parent), label_(label), name_(new ElidedLabel(Qt::ElideMiddle, this)),
-      help_(new ElidedLabel(this)), error_(makePlainLabel("settingError", style::Tone::bad, this)),
-      edit_(new QLineEdit(this)),
+      help_(makeSummary(this, style::Text::caption)),
+      error_(makeNote({}, this, style::Text::body, style::Tone::bad)), edit_(new QLineEdit(this)),
       suggest_(edit_->addAction(style::icon(u"chevron-down"_s), QLineEdit::TrailingPosition)),
       suggestions_(new QStringListModel(this)) {
     name_->setFixedWidth(fontMetrics().averageCharWidth() * (label == key ? 38 : 20));
-    style::styleLabel(help_, style::Text::caption, style::Tone::muted);
     edit_->setObjectName(key);
     edit_->setAccessibleName(key);
     edit_->setMaxLength(1 << 20);
