@@ -24,7 +24,7 @@ struct BrokersFixture : support::WindowFixture {
     bool choose(const QString& text) {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         if (!menu) return false;
-        const auto actions = menu->actions();
+        const auto actions = menu->findChildren<QAction*>();
         const auto found = std::ranges::find(actions, text, &QAction::text);
         if (found != actions.end()) (*found)->trigger();
         menu->close();
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(f.choose(u"Add a broker to AZ c"_s));
         QCOMPARE(rig::columnText(*f.table, 2), u"a|b|c|c|a|b|c"_s);
         f.find<QPushButton>("nodeActions")->click();
-        QVERIFY(f.choose(u"Show configuration"_s));
+        QVERIFY(f.choose(u"Configuration"_s));
         QCOMPARE(f.window().navigator().current().page, u"configuration"_s);
         QCOMPARE(f.window().navigator().current().path, QStringList{u"2"_s});
     }
