@@ -45,7 +45,8 @@ void ScriptedSession::publish_security_row() {
     const bool running = cluster_.state == api::ClusterState::running;
     for (const auto& [kind, port] :
          {std::pair{api::ListenerKind::plaintext, 9092}, std::pair{api::ListenerKind::tls, 9094},
-          std::pair{api::ListenerKind::scram, 9096}}) {
+          std::pair{api::ListenerKind::scram, 9096}, std::pair{api::ListenerKind::sasl_plaintext, 9097},
+          std::pair{api::ListenerKind::iam, 9098}}) {
         api::ListenerRow& listener = row.listeners.emplace_back();
         listener.kind = kind;
         listener.port = static_cast<std::uint16_t>(port);

@@ -4,18 +4,10 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/card.h"
-#include "ui/features/security/listener_picture.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/features/security/listener_form.h"
 
-#include <QCheckBox>
-#include <QLabel>
-#include <QPushButton>
-#include <QScrollArea>
 #include <QSettings>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -46,28 +38,16 @@ QString ruleText(api::ListenerRule rule) {
 
 ListenersTab::ListenersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     banner_ = new Banner(this);
-    diagram_ = new ListenerPicture(this);
-    connect(diagram_, &ListenerPicture::changed, this, [this] {
-        pendingPlan_ = diagram_->plan();
+    form_ = new ListenerForm(this);
+    connect(form_, &ListenerForm::changed, this, [this] {
+        pendingPlan_ = form_->plan();
         refresh();
     });
-    auto* content = new QWidget(this);
-    content->setProperty("ground", u"none"_s);
-    auto* inner = new QVBoxLayout(content);
-    inner->setContentsMargins(0, 0, 0, 0);
-    inner->setSpacing(10);
-    auto* card = new Card(content);
-    card->body()->addWidget(diagram_);
-    inner->addWidget(card);
-    inner->addStretch(1);
     auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 10, 0, 0);
-    column->setSpacing(8);
+    QVBoxLayout* content = beginScrolling(scroll);
+    content->setContentsMargins(0, 0, 0, 0);
+    content->addWidget(form_, 1, Qt::AlignTop);
+    QVBoxLayout* column = beginTab(this);
     column->addWidget(banner_);
     column->addWidget(scroll, 1);
     column->addWidget(buildRules()); // Outside the scroll area, so Apply stays visible.
@@ -89,44 +69,28 @@ QWidget* ListenersTab::buildRules() {
         QSettings().setValue("listeners/as_msk"_L1, on);
         refresh();
     });
-    rules_ = new QLabel(whole);
-    rules_->setWordWrap(true);
-    impactLabel_ = new QLabel(whole);
-    impactLabel_->setWordWrap(true);
-    style::styleLabel(impactLabel_, style::Text::body, style::Tone::muted);
-    fixForMsk_ = new QPushButton(tr("Fix for MSK"), whole);
-    fixForMsk_->setObjectName(u"asMskHasIt"_s);
-    fixForMsk_->setToolTip(tr("Make the smallest change that MSK accepts"));
-    connect(fixForMsk_, &QPushButton::clicked, this, [this] {
-        pendingPlan_ = api::nearest_msk_plan(diagram_->plan());
+    fixForMsk_ = makeButton(tr("Fix for MSK"), "asMskHasIt", this, [this] {
+        pendingPlan_ = api::nearest_msk_plan(form_->plan());
         refresh();
     });
-    discard_ = new QPushButton(tr("Discard"), whole);
-    connect(discard_, &QPushButton::clicked, this, [this] {
+    fixForMsk_->setToolTip(tr("Make the smallest change that MSK accepts"));
+    discard_ = makeButton(tr("Discard"), "discardListeners", this, [this] {
         pendingPlan_.reset();
         refresh();
     });
-    apply_ = new QPushButton(tr("Apply"), whole);
-    apply_->setObjectName(u"applyListeners"_s);
-    style::setKind(apply_, "primary"_L1);
-    connect(apply_, &QPushButton::clicked, this, [this] { apply(diagram_->plan(), true); });
-    auto* rule = new QHBoxLayout;
-    rule->addWidget(rules_, 1);
-    rule->addWidget(fixForMsk_, 0, Qt::AlignTop);
-    auto* last = new QHBoxLayout;
-    last->addWidget(enforceMskRules_);
-    last->addStretch(1);
-    last->addWidget(discard_);
-    last->addWidget(apply_);
-    whole->body()->addLayout(rule);
-    whole->body()->addWidget(impactLabel_);
-    whole->body()->addLayout(last);
+    apply_ = makePrimaryButton(tr("Apply"), "applyListeners", this, [this] { apply(form_->plan(), true); });
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(2);
+    texts->addWidget(rules_ = makeNote({}, whole));
+    texts->addWidget(impactLabel_ = makeNote({}, whole));
+    whole->body()->addLayout(texts);
+    whole->body()->addLayout(lineOf({enforceMskRules_}, {fixForMsk_, discard_, apply_}));
     return whole;
 }
 
 QString ListenersTab::consequence() const {
     const api::ListenerPlan& before = cluster_.bridge().cluster().security.plan;
-    const api::ListenerPlan& after = diagram_->plan();
+    const api::ListenerPlan& after = form_->plan();
     if (const api::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty())
         return tr("The last change is incomplete. Still on the old settings: %1.").arg(outdatedText(row));
     if (after == before) return tr("Enable or disable listeners to control how clients connect.");
@@ -148,13 +112,13 @@ QString ListenersTab::consequence() const {
 void ListenersTab::refresh() {
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     if (pendingPlan_ == row.plan) pendingPlan_.reset();
-    diagram_->show(row, pendingPlan_.value_or(row.plan), static_cast<int>(cluster_.layout().broker_count()));
+    form_->set(row, pendingPlan_.value_or(row.plan));
     QString reason = securityDisabledReason(cluster_, &api::SecurityCapabilities::listeners);
     if (reason.isEmpty() && cluster_.bridge().cluster().maintenance)
         reason = tr("A rolling restart is in progress.");
-    diagram_->setReason(reason);
+    form_->setReason(reason);
     const std::vector<api::ListenerRule> broken =
-        api::violated_listener_rules(diagram_->plan(), row.open_without_acl);
+        api::violated_listener_rules(form_->plan(), row.open_without_acl);
     QStringList lines;
     for (const api::ListenerRule rule : broken) lines << u"• "_s + ruleText(rule);
     const bool impossible =
@@ -167,7 +131,7 @@ void ListenersTab::refresh() {
                       broken.empty()         ? style::Tone::ok
                       : forbidden && changes ? style::Tone::warning
                                              : style::Tone::muted);
-    fixForMsk_->setVisible(api::nearest_msk_plan(diagram_->plan()) != diagram_->plan() && reason.isEmpty());
+    fixForMsk_->setVisible(api::nearest_msk_plan(form_->plan()) != form_->plan() && reason.isEmpty());
     impactLabel_->setText(reason.isEmpty() ? consequence() : reason);
     discard_->setVisible(changes);
     enableUnless(apply_, !reason.isEmpty()                                           ? reason

@@ -13,7 +13,7 @@ class QPushButton;
 namespace ui {
 
 class Banner;
-class ListenerPicture;
+class ListenerForm;
 
 /// The message for a violated rule, such as "SCRAM requires TLS."
 QString ruleText(api::ListenerRule rule);
@@ -33,7 +33,7 @@ private:
 
     ClusterContext& cluster_;
     std::optional<api::ListenerPlan> pendingPlan_; ///< Empty if there are no pending changes.
-    ListenerPicture* diagram_ = nullptr;
+    ListenerForm* form_ = nullptr;
     Banner* banner_ = nullptr;
     QLabel* rules_ = nullptr;
     QLabel* impactLabel_ = nullptr;
