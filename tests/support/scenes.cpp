@@ -13,10 +13,12 @@
 #include "ui/features/records/send_many_dialog.h"
 
 #include <QAbstractButton>
+#include <QComboBox>
 #include <QDateTime>
 #include <QDialog>
 #include <QDir>
 #include <QFile>
+#include <QLineEdit>
 #include <QTableView>
 #include <QTest>
 #include <QThreadPool>
@@ -431,6 +433,13 @@ std::vector<Scene> securityScenes() {
         {"dialog-network-rule", [](Fixture& f) { pressNamed(f, u"network"_s, "addNetworkRule"); }},
         {"dialog-disable-key", [](Fixture& f) { pressNamed(f, u"keys"_s, "toggleKey"); }},
         {"dialog-authority", [](Fixture& f) { pressNamed(f, u"certificates"_s, "importAuthority"); }},
+        {"dialog-user-access",
+         [](Fixture& f) {
+             pressNamed(f, u"users"_s, "addUser");
+             dialogOver(f.window())->findChild<QLineEdit*>()->setText(u"payments-service"_s);
+             for (QComboBox* box : dialogOver(f.window())->findChildren<QComboBox*>())
+                 box->setEditText(u"payments"_s);
+         }},
         {"dialog-user", [](Fixture& f) { pressNamed(f, u"users"_s, "addUser"); }},
         {"dialog-certificate", [](Fixture& f) { pressNamed(f, u"certificates"_s, "issueCertificate"); }},
         {"dialog-allow", [](Fixture& f) { pressNamed(f, u"rules"_s, "allowAccess"); }},

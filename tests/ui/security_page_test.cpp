@@ -2,6 +2,7 @@
 
 #include "context.h"
 
+#include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/models/security_text.h"
@@ -30,6 +31,7 @@
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTabWidget>
+#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -123,6 +125,77 @@ private slots:
         rig.answer(sent[0].first, api::Done{});
         rig::button(tab, u"Revert"_s)->click();
         QVERIFY(rig.sent<api::SwitchListeners>()[1].second.plan == api::ListenerPlan{});
+    }
+    void each_listener_shows_whether_it_listens_or_is_about_to_change() {
+        SecurityPageFixture rig;
+        rig.next().listeners = {{api::ListenerKind::plaintext, 9092, "127.10.1.1:9092"},
+                                {api::ListenerKind::tls, 9094, "127.10.1.1:9094"}};
+        rig.drain();
+        ui::ListenersTab tab(*rig.cluster);
+        const auto state = [&](int kind) {
+            return named<QLabel>(tab, u"listenerState.%1"_s.arg(kind))->text();
+        };
+        QCOMPARE((QStringList{state(0), state(1), state(2)}),
+                 (QStringList{u"Listening"_s, u"Still listening"_s, u"Off"_s}));
+        named<QCheckBox>(tab, u"listener.2"_s)->click();
+        QCOMPARE(state(2), u"On after Apply"_s);
+    }
+    void a_scram_listener_without_an_address_does_not_show_the_plaintext_port() {
+        SecurityPageFixture rig;
+        rig.next().plan.scram = true;
+        rig.session->next.cluster->bootstrap = "127.10.1.1:9092";
+        rig.drain();
+        ui::ConnectDialog dialog(*rig.cluster, {api::ListenerKind::scram, u"alice"_s, {}});
+        for (const auto* field : dialog.findChildren<ui::CopyField*>())
+            QVERIFY2(!field->text().contains(u"9092"), qPrintable(field->text()));
+    }
+    void a_user_with_access_to_one_topic_is_added_in_five_clicks_from_the_overview() {
+        support::WindowFixture f;
+        f.openRunning();
+        f.session().secure();
+        support::settle(f);
+        int clicks = 0;
+        const auto click = [&](QWidget* widget, const QRect& part = {}) {
+            QVERIFY(widget && widget->isVisible() && widget->isEnabled());
+            QTest::mouseClick(widget, Qt::LeftButton, {}, part.isNull() ? QPoint() : part.center());
+            ++clicks;
+            support::settle(f);
+        };
+        auto* sidebar = f.find<QTreeWidget>("clusterPages");
+        click(sidebar->viewport(),
+              sidebar->visualItemRect(sidebar->findItems(u"Security"_s, Qt::MatchRecursive).at(0)));
+        QTabBar* tabs = f.window().findChild<ui::SecurityPage*>()->findChild<QTabWidget*>()->tabBar();
+        click(tabs, tabs->tabRect(1));
+        click(f.find<QPushButton>("addUser"));
+        auto* dialog = f.window().findChild<ui::UserDialog*>();
+        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QTest::keyClicks(dialog->focusWidget(), u"carol"_s);
+        click(named<QComboBox>(*dialog, u"Access to topic"_s)->lineEdit());
+        QTest::keyClicks(dialog->focusWidget(), u"payments"_s);
+        QVERIFY(showsText(*dialog, u"There is no ACL for topic payments"_s));
+        click(dialog->submitButton());
+        QVERIFY(clicks <= 5);
+        QTRY_VERIFY((support::settle(f), showsText(f.window(), u"carol can log in now"_s)));
+        QStringList added;
+        for (const api::Command& command : f.session().commands())
+            if (const auto* it = command.get_if<api::AddAcls>())
+                for (const api::Acl& acl : it->acls) added << ui::aclText(acl);
+        QCOMPARE(
+            added.join(u'|'),
+            u"carol may write to topic payments|carol may describe topic payments|carol may read topic payments|carol may read group carol"_s);
+    }
+    void a_user_whose_acls_are_refused_is_reported_as_added() {
+        SecurityPageFixture rig;
+        ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
+        dialog.show();
+        named<QComboBox>(dialog, u"Access to topic"_s)->setEditText(u"orders"_s);
+        named<QComboBox>(dialog, u"Role"_s)->setCurrentIndex(1);
+        dialog.submit();
+        rig.answer(rig.sent<api::SetUser>().at(0).first, api::Done{});
+        const auto [request, command] = rig.sent<api::AddAcls>().at(0);
+        QVERIFY(command.acls == ui::aclsFor({ui::ClientRole::produce, "User:alice", "orders"}));
+        rig.answer(request, api::Failed{});
+        QVERIFY(dialog.isVisible() && showsText(dialog, u"The user was added, but not its ACLs"_s));
     }
     void without_msk_rules_any_settings_with_a_listener_are_allowed() {
         SecurityPageFixture rig;

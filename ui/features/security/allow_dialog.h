@@ -1,20 +1,12 @@
 #pragma once
 // Dialog that creates the ACLs for a client role, or one custom ACL, and previews them. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/security/acl_intents.h"
-
-#include <QDialog>
-
-class QCheckBox;
-class QComboBox;
-class QFormLayout;
-class QLabel;
-class QPushButton;
 
 namespace ui {
 
-class AllowDialog : public QDialog {
+class AllowDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// `known` holds the existing ACLs, and `principals` the names to suggest.
@@ -26,35 +18,16 @@ public:
 private:
     static constexpr int customAclId = 100; ///< Combo box value, distinct from every ClientRole.
 
-    QComboBox* addChoice(QFormLayout& form, const QString& title, const QStringList& choices,
-                         const QString& example);
-    void buildCustomAclFields(QFormLayout& form);
-    void fillOperations();
-    void updateForm();
+    void buildCustomAclFields();
+    void showFieldsOfRole();
     std::vector<api::Acl> plannedAcls() const;
     api::Acl customAcl() const;
-    /// The resources that are open to all clients now and that `acls` would restrict.
-    std::vector<api::ResourcePattern> newlyRestricted(const std::vector<api::Acl>& acls) const;
-    void save();
 
-    ClusterContext& cluster_;
-    std::vector<api::Acl> existingAcls_;
-    QFormLayout* form_ = nullptr;
-    QComboBox* role_ = nullptr;
-    QComboBox* principal_ = nullptr;
-    QComboBox* resourceType_ = nullptr;
-    QComboBox* topic_ = nullptr; ///< For a custom ACL, holds the name of any resource type.
-    QCheckBox* prefix_ = nullptr;
-    QComboBox* group_ = nullptr;
-    QComboBox* transactionalId_ = nullptr;
-    QComboBox* applicationId_ = nullptr;
-    QComboBox* operation_ = nullptr;
-    QComboBox* permission_ = nullptr;
-    QComboBox* host_ = nullptr;
-    QLabel* preview_ = nullptr;
-    QLabel* warning_ = nullptr;
-    QCheckBox* keepOthersAccess_ = nullptr;
-    QPushButton* save_ = nullptr;
+    Choice *role_, *permission_, *operation_, *resourceType_;
+    QComboBox* principal_;
+    QComboBox* topic_; ///< For a custom ACL, holds the name of any resource type.
+    QCheckBox* prefix_;
+    QLineEdit *group_, *transactionalId_, *applicationId_, *host_;
 };
 
 } // namespace ui

@@ -1,42 +1,34 @@
 #pragma once
-// Dialog that creates a SCRAM user or changes a password. The cluster stores only the salted credential, so
-// the password can be copied only here. UI thread.
+// Dialog that creates a SCRAM user, optionally with access to a topic, or changes a password. The cluster
+// stores only the salted credential, so the password can be copied only here. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
-
-#include <QDialog>
-
-class QComboBox;
-class QLabel;
-class QLineEdit;
-class QPushButton;
+#include "ui/core/panes/dialog_frame.h"
 
 namespace ui {
 
-class UserDialog : public QDialog {
+class AclPreview;
+
+class UserDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// `user` is the user whose password changes, or empty for a new user, whose name starts as `proposed`.
     UserDialog(ClusterContext& cluster, const QString& user, const QString& proposed = {},
                QWidget* parent = nullptr);
 
-    QString name() const;
-    QString password() const;
+    QString name() const { return user_.isEmpty() ? name_->text().trimmed() : user_; }
+    QString password() const { return password_->text(); }
 
 private:
-    void updateForm();
+    void addPassword();
+    void addTopicAccess();
     void save();
 
     ClusterContext& cluster_;
-    const bool isNew_;
     QString user_;
     QStringList existingUsers_;
-    QLineEdit* name_ = nullptr;
-    QLineEdit* password_ = nullptr;
-    QLabel* strength_ = nullptr;
-    QComboBox* mechanism_ = nullptr;
-    QLabel* note_ = nullptr;
-    QPushButton* save_ = nullptr;
+    QLineEdit *name_, *password_;
+    Choice* mechanism_;
+    AclPreview* access_ = nullptr; ///< Null unless the user is new and ACLs can be added.
 };
 
 } // namespace ui
