@@ -121,6 +121,22 @@ private slots:
         QVERIFY(soon([&] { return fact(u"state"_s) == "ACTIVE"_L1; }));
     }
 
+    void the_summary_has_the_state_the_addresses_to_copy_and_plain_facts() {
+        window_->currentCluster()->go(u"msk"_s, {u"summary"_s});
+        const auto offers = [&](const QString& text) {
+            return std::ranges::any_of(window_->findChildren<ui::CopyField*>(), [&](const ui::CopyField* it) {
+                return it->isVisible() && it->text() == text;
+            });
+        };
+        const QJsonObject brokers = call(u"kafka:GetBootstrapBrokers"_s);
+        QVERIFY(!brokers.isEmpty() && soon([&] { return offers(arn_); }));
+        for (const QJsonValue addresses : brokers) QVERIFY(offers(addresses.toString()));
+        QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->accessibleName(), u"orders"_s);
+        QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->findChild<ui::StatusPill*>()->text(), u"Active"_s);
+        QCOMPARE(seen<QLabel>(u"provisioned.enhancedMonitoring"_s)->text(), u"Default"_s);
+        QVERIFY(!seen<QLabel>(u"serverless.clientAuthentication.sasl.iam.enabled"_s));
+    }
+
     void a_configuration_is_written_applied_and_exported() {
         window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
         QVERIFY(press(u"newConfiguration"_s));

@@ -8,6 +8,7 @@
 #include <QDateTime>
 #include <QFormLayout>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <cmath>
 
 namespace ui {
@@ -73,6 +74,22 @@ void AccountPage::openChangeDialog(FormDialog* dialog, const QString& actionLabe
     const bool deletes = dialog->form().rowCount() == 0 && operation.name.starts_with("Delete");
     dialog->openWithAsyncAction(actionLabel, deletes ? "danger"_L1 : "primary"_L1,
                                 [=](const Conclude& conclude) { send(dialog, conclude); });
+}
+
+QString awsConstantText(const QString& constant) {
+    static const QRegularExpression pattern(u"^[A-Z_]+$"_s);
+    if (!pattern.match(constant).hasMatch()) return constant;
+    return QString(constant.front() + constant.mid(1).toLower()).replace(u'_', u' ');
+}
+
+LineCell awsStateCell(const std::string& state) {
+    const style::Colors& colors = style::colors();
+    const bool isSettled = state == "ACTIVE" || state == "RUNNING" || state.ends_with("COMPLETE");
+    return pillCell(awsConstantText(qt(state)),
+                    state.ends_with("FAILED") ? colors.bad
+                    : isSettled               ? colors.ok
+                                              : colors.info,
+                    qt(state));
 }
 
 QStringList qtList(const std::vector<std::string>& texts) {

@@ -95,6 +95,10 @@ void listAllPages(AccountPage& page, Request request, aws::Member<Items> Request
 
 /// Formats a member of a response for display. Null becomes a dash.
 QString valueText(const base::Json& value);
+/// Turns a constant such as "REBOOTING_BROKER" into "Rebooting broker". Other text is unchanged.
+QString awsConstantText(const QString& constant);
+/// The pill for the state of a cluster, an operation or a replicator. The tooltip has AWS's constant.
+LineCell awsStateCell(const std::string& state);
 QStringList qtList(const std::vector<std::string>& texts);
 /// Formats epoch milliseconds.
 LineCell timeCell(qint64 ms);

@@ -1,17 +1,12 @@
 #include "ui/features/msk/msk_page.h"
 
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
+#include "ui/core/widgets/form_layout.h"
 #include "ui/features/msk/configurations_tab.h"
 
-#include <QDateTime>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
-#include <QTabWidget>
 
 namespace ui {
 
@@ -19,41 +14,51 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The summary rows: a label and a path in the DescribeClusterV2 response.
-QList<std::pair<QString, QString>> consoleSummaryFields() {
-    const QString brokers = u"provisioned.brokerNodeGroupInfo."_s,
-                  authPrefix = u"provisioned.clientAuthentication."_s,
-                  encryption = u"provisioned.encryptionInfo."_s;
-    return {{MskPage::tr("State"), u"state"_s},
-            {MskPage::tr("State reason"), u"stateInfo.message"_s},
-            {u"ARN"_s, u"clusterArn"_s},
-            {MskPage::tr("Cluster type"), u"clusterType"_s},
-            {MskPage::tr("Apache Kafka version"), u"provisioned.currentBrokerSoftwareInfo.kafkaVersion"_s},
-            {MskPage::tr("Broker type"), brokers + u"instanceType"_s},
-            {MskPage::tr("Brokers"), u"provisioned.numberOfBrokerNodes"_s},
-            {MskPage::tr("GiB per broker"), brokers + u"storageInfo.ebsStorageInfo.volumeSize"_s},
-            {MskPage::tr("Storage mode"), u"provisioned.storageMode"_s},
-            {MskPage::tr("Zones"), brokers + u"zoneIds"_s},
-            {MskPage::tr("Subnets"), brokers + u"clientSubnets"_s},
-            {MskPage::tr("Unauthenticated access"), authPrefix + u"unauthenticated.enabled"_s},
-            {u"IAM"_s, authPrefix + u"sasl.iam.enabled"_s},
-            {u"IAM"_s, u"serverless.clientAuthentication.sasl.iam.enabled"_s},
-            {u"SASL/SCRAM"_s, authPrefix + u"sasl.scram.enabled"_s},
-            {MskPage::tr("Client certificates"), authPrefix + u"tls.enabled"_s},
-            {MskPage::tr("Client encryption"), encryption + u"encryptionInTransit.clientBroker"_s},
-            {MskPage::tr("Inter-broker TLS"), encryption + u"encryptionInTransit.inCluster"_s},
-            {MskPage::tr("KMS key"), encryption + u"encryptionAtRest.dataVolumeKMSKeyId"_s},
-            {MskPage::tr("Monitoring"), u"provisioned.enhancedMonitoring"_s},
-            {u"Prometheus"_s, u"provisioned.openMonitoring.prometheus.jmxExporter.enabledInBroker"_s},
-            {MskPage::tr("Configuration"), u"provisioned.currentBrokerSoftwareInfo.configurationArn"_s},
-            {MskPage::tr("Current version"), u"currentVersion"_s}};
+struct MskFactGroup {
+    QString title;
+    QList<std::pair<QString, QString>> facts; ///< A label and a path in the DescribeClusterV2 response.
+};
+
+QList<MskFactGroup> mskFactGroups() {
+    const QString cluster = u"provisioned."_s, brokers = cluster + u"brokerNodeGroupInfo."_s,
+                  access = cluster + u"clientAuthentication."_s, encryption = cluster + u"encryptionInfo."_s;
+    return {{MskPage::tr("Brokers and storage"),
+             {{MskPage::tr("Broker type"), brokers + u"instanceType"_s},
+              {MskPage::tr("Brokers"), cluster + u"numberOfBrokerNodes"_s},
+              {MskPage::tr("GiB per broker"), brokers + u"storageInfo.ebsStorageInfo.volumeSize"_s},
+              {MskPage::tr("Storage mode"), cluster + u"storageMode"_s},
+              {MskPage::tr("Zones"), brokers + u"zoneIds"_s},
+              {MskPage::tr("Subnets"), brokers + u"clientSubnets"_s}}},
+            {MskPage::tr("Access control"),
+             {{MskPage::tr("Unauthenticated access"), access + u"unauthenticated.enabled"_s},
+              {u"IAM"_s, access + u"sasl.iam.enabled"_s},
+              {u"IAM"_s, u"serverless.clientAuthentication.sasl.iam.enabled"_s},
+              {u"SASL/SCRAM"_s, access + u"sasl.scram.enabled"_s},
+              {MskPage::tr("Client certificates"), access + u"tls.enabled"_s}}},
+            {MskPage::tr("Encryption"),
+             {{MskPage::tr("Client connections"), encryption + u"encryptionInTransit.clientBroker"_s},
+              {MskPage::tr("Inter-broker TLS"), encryption + u"encryptionInTransit.inCluster"_s},
+              {MskPage::tr("KMS key"), encryption + u"encryptionAtRest.dataVolumeKMSKeyId"_s}}},
+            {MskPage::tr("Monitoring and configuration"),
+             {{MskPage::tr("CloudWatch metrics"), cluster + u"enhancedMonitoring"_s},
+              {u"Prometheus"_s, cluster + u"openMonitoring.prometheus.jmxExporter.enabledInBroker"_s},
+              {MskPage::tr("Configuration"), cluster + u"currentBrokerSoftwareInfo.configurationArn"_s},
+              {MskPage::tr("Cluster version"), u"currentVersion"_s}}}};
 }
 
-/// Converts a path to the AWS CLI's --query syntax.
-QString toCliQuery(const QString& path) {
-    QStringList parts = path.split(u'.');
-    for (QString& part : parts) part[0] = part[0].toUpper();
-    return parts.join(u'.');
+QString mskFactText(const base::Json& value) {
+    const QString text = valueText(value);
+    return text == "TLS_PLAINTEXT"_L1 ? MskPage::tr("TLS or plaintext")
+           : text == "TLS"_L1         ? text
+                                      : awsConstantText(text);
+}
+
+QFormLayout* beginMskFacts(Card* card) {
+    auto* form = new FormLayout;
+    form->setVerticalSpacing(6);
+    card->body()->addLayout(form);
+    card->body()->addStretch();
+    return form;
 }
 
 /// Turns "bootstrapBrokerStringPublicSaslIam" into "Public SASL/IAM".
@@ -63,21 +68,17 @@ QString bootstrapListenerLabel(QString key) {
                          : key.toUpper().replace("SASL"_L1, "SASL/"_L1).replace("PUBLIC"_L1, "Public "_L1);
 }
 
-QLabel* mutedLabel(const QString& text, QWidget* parent) {
-    auto* label = new QLabel(text, parent);
-    label->setWordWrap(true);
-    style::setTone(label, style::Tone::muted);
-    return label;
-}
-
 } // namespace
 
 MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
-    : AccountPage(cluster, parent), tabs_(new QTabWidget(this)) {
+    : AccountPage(cluster, parent), tabs_(makeTabs("mskTabs", this)) {
     QVBoxLayout* column = beginPage(this, u"Amazon MSK"_s, {}, {});
     column->addWidget(&banner());
+    column->addWidget(header_ = withName(new DetailPane(this), "mskHeader"));
+    header_->setHeading(cluster.name());
+    header_->body()->addWidget(stateReason_ = makeNote({}, this, style::Text::body, style::Tone::bad));
+    stateReason_->hide();
     column->addWidget(tabs_, 1);
-    tabs_->setDocumentMode(true);
     const auto add = [this](QWidget* tab, const char* name, const QString& title) {
         tab->setObjectName(QLatin1StringView(name));
         tabs_->addTab(tab, title);
@@ -88,7 +89,6 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     add(buildTags(), "tags", tr("Tags"));
     add(buildExport(), "export", tr("Export"));
     connect(tabs_, &QTabWidget::currentChanged, this, &AccountPage::poll);
-    command_->hide();
 }
 
 void MskPage::open(const QStringList& path) {
@@ -97,25 +97,35 @@ void MskPage::open(const QStringList& path) {
 }
 
 QWidget* MskPage::buildSummary() {
-    auto* tab = new QWidget(this);
-    QVBoxLayout* column = beginTab(tab);
-    column->addWidget(summaryTable_ = new TableCard(u"mskFacts"_s, tr("Summary"),
-                                                    {{tr("Property")}, {tr("Value")}, {tr("API call")}},
-                                                    {190, -260, 160}, tab),
-                      1);
-    column->addWidget(
-        command_ = new CopyField(tr("the AWS CLI command for this value"), CopyField::Lines::one, tab));
-    command_->setObjectName(u"command"_s);
-    summaryTable_->empty().set(u"cluster"_s, tr("Loading…"), {}, {});
-    connect(summaryTable_, &TableCard::selectionChanged, this, &MskPage::showCommand);
+    auto* tab = new QScrollArea(this);
+    QVBoxLayout* column = beginScrolling(tab);
+    auto* copyCard = new Card(tab);
+    copyForm_ = beginMskFacts(copyCard);
+    column->addWidget(copyCard);
+    auto* grid = new QGridLayout;
+    column->addLayout(grid);
+    column->addStretch(1);
+    for (const MskFactGroup& group : mskFactGroups()) {
+        auto* card = new Card(group.title, tab);
+        QFormLayout* form = beginMskFacts(card);
+        for (const auto& [title, path] : group.facts) {
+            form->addRow(makeLabel(title, card, style::Text::body, style::Tone::muted),
+                         facts_[path] = new ElidedLabel(card));
+            facts_[path]->setObjectName(path);
+            form->labelForField(facts_[path])->setToolTip(u"DescribeClusterV2: clusterInfo."_s + path);
+        }
+        const int index = grid->count();
+        grid->addWidget(card, index / 2, index % 2);
+        grid->setColumnStretch(index % 2, 1);
+    }
+    for (Card* card : tab->findChildren<Card*>()) card->hide(); // Until the cluster is described.
     return tab;
 }
 
 QWidget* MskPage::buildOperations() {
     auto* tab = new QWidget(this);
     operations_ = new TableCard(u"mskOperations"_s, tr("Operations"),
-                                {{tr("Started")}, {tr("Operation")}, {tr("State")}, {tr("Steps")}},
-                                {100, 260, 170, -200}, tab);
+                                {{tr("Started")}, {tr("Operation")}, {tr("State")}, {tr("Steps")}}, tab);
     operations_->empty().set(u"log"_s, tr("No operations yet"),
                              tr("Updates through the API appear here, such as adding brokers, applying a "
                                 "configuration or a reboot."),
@@ -130,8 +140,7 @@ QWidget* MskPage::buildTags() {
     removeTag_ = makeButton(tr("Remove"), "removeTag", tab, [this] { removeTag(); });
     column->addLayout(
         lineOf({}, {removeTag_, makeButton(tr("Add tag…"), "addTag", tab, [this] { addTag(); })}));
-    column->addWidget(
-        tags_ = new TableCard(u"mskTags"_s, tr("Tags"), {{tr("Key")}, {tr("Value")}}, {220, -260}, tab), 1);
+    column->addWidget(tags_ = new TableCard(u"mskTags"_s, tr("Tags"), {{tr("Key")}, {tr("Value")}}, tab), 1);
     tags_->empty().set(u"info"_s, tr("No tags"), tr("Tags are included in every export."), {});
     const auto follow = [this] {
         enableUnless(removeTag_, tags_->key().isEmpty() ? tr("Select a tag first.") : QString());
@@ -156,7 +165,7 @@ QWidget* MskPage::buildExport() {
     });
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(lineOf({exportFormat_}, {save_}));
-    column->addWidget(exportNote_ = mutedLabel({}, tab));
+    column->addWidget(exportNote_ = makeNote({}, tab));
     column->addWidget(exported_ = new CopyField(tr("the exported text"), CopyField::Lines::many, tab), 1);
     exported_->setObjectName(u"exported"_s);
     connect(exportFormat_, &Choice::changed, this, &MskPage::exportText);
@@ -164,57 +173,63 @@ QWidget* MskPage::buildExport() {
 }
 
 void MskPage::refresh() {
-    callAws(aws::riparium::GetAccount(), [this](const auto& account) {
-        endpoint_ = qt(*account.endpoint);
-        command_->setVisible(!endpoint_.isEmpty());
-    });
+    callAws(aws::riparium::GetAccount(), [this](const auto& account) { endpoint_ = qt(*account.endpoint); });
     callAws(aws::kafka::ListClusterOperations{arn()},
             [this](const auto& response) { showOperations(response); });
     callAws(aws::kafka::DescribeClusterV2{arn()}, [this](const auto& response) {
         clusterInfo_ = *response.cluster_info;
+        showCluster();
         if (configurations_->isVisible()) configurations_->refresh(clusterInfo_);
         if (exportFormat_->isVisible()) exportText();
         cluster().account().call(
-            aws::kafka::GetBootstrapBrokers{arn()}, this, [this](const auto& brokers) { showFacts(brokers); },
-            [this](const QString&) { showFacts({}); });
+            aws::kafka::GetBootstrapBrokers{arn()}, this,
+            [this](const auto& brokers) { showCopyFields(brokers); },
+            [this](const QString&) { showCopyFields({}); });
     });
 }
 
-void MskPage::showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers) {
-    // The rows are looked up by AWS's names, which their commands also show.
+void MskPage::showCluster() {
+    QStringList summary{awsConstantText(qt(*clusterInfo_.cluster_type)), region()};
+    if (clusterInfo_.provisioned.is_set())
+        summary.insert(1, u"Apache Kafka "_s +
+                              qt(*clusterInfo_.provisioned->current_broker_software_info->kafka_version));
+    header_->setHeading(qt(*clusterInfo_.cluster_name), summary.join(u" · "_s));
+    const LineCell state = awsStateCell(*clusterInfo_.state);
+    header_->setStatus(state.text, *state.pill);
+    setOptionalText(stateReason_, qt(*clusterInfo_.state_info->message));
     const base::JsonObject info = base::to_json(clusterInfo_);
-    std::map<QString, base::Json> bootstrap;
-    for (const auto& member : base::to_json(brokers)) bootstrap[qt(member.key())] = member.value();
-    std::vector<Line> lines;
-    const auto add = [&](const QString& title, const base::Json& value, const QString& call,
-                         const QString& command, const QString& query) {
-        const bool isBad = query == "ClusterInfo.StateInfo.Message"_L1;
-        lines.push_back(
-            {query,
-             {{title, qint64(lines.size())}, {valueText(value), {}, valueText(value), isBad}, {call}}});
-        commands_[query] = u"aws --endpoint-url %1 --region %5 kafka %2 --cluster-arn %3 --query %4"_s.arg(
-            endpoint_, command, qt(arn()), query, region());
-    };
-    for (const auto& [title, path] : consoleSummaryFields()) {
-        if (const base::Json* value = base::value_at(info, path.toStdString()))
-            add(title, *value, u"DescribeClusterV2"_s, u"describe-cluster-v2"_s,
-                u"ClusterInfo."_s + toCliQuery(path));
-        if (path != "clusterArn"_L1) continue;
-        for (const auto& [key, addresses] : bootstrap)
-            add(tr("Bootstrap, %1").arg(bootstrapListenerLabel(key)), addresses, u"GetBootstrapBrokers"_s,
-                u"get-bootstrap-brokers"_s, toCliQuery(key));
+    std::map<QWidget*, bool> hasFacts; // By card.
+    for (const auto& [path, label] : facts_) {
+        const base::Json* value = base::value_at(info, path.toStdString());
+        if (value) label->setText(mskFactText(*value));
+        label->parentWidget()->findChild<QFormLayout*>()->setRowVisible(label, value != nullptr);
+        hasFacts[label->parentWidget()] |= value != nullptr;
     }
-    summaryTable_->set(std::move(lines));
-    if (summaryTable_->key().isEmpty()) summaryTable_->select(u"ClusterInfo.State"_s);
-    showCommand();
+    for (const auto& [card, isShown] : hasFacts) card->setVisible(isShown);
     std::vector<Line> tagged;
     for (const auto& [key, value] : *clusterInfo_.tags) tagged.push_back({qt(key), {{qt(key)}, {qt(value)}}});
     tags_->set(std::move(tagged));
 }
 
-void MskPage::showCommand() {
-    if (const QString& line = commands_[summaryTable_->key()]; line != command_->text())
-        command_->setText(line);
+void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& brokers) {
+    QList<std::pair<QString, QString>> texts{{u"ARN"_s, qt(arn())}};
+    for (const auto& member : base::to_json(brokers))
+        texts.emplaceBack(tr("Bootstrap brokers, %1").arg(bootstrapListenerLabel(qt(member.key()))),
+                          valueText(member.value()));
+    if (!endpoint_.isEmpty())
+        texts.emplaceBack(
+            tr("AWS CLI command"),
+            u"aws --endpoint-url %1 --region %2 kafka describe-cluster-v2 --cluster-arn %3"_s.arg(
+                endpoint_, region(), qt(arn())));
+    for (const auto& [label, text] : texts) {
+        CopyField*& field = copyFields_[label];
+        if (!field) copyForm_->addRow(label, field = new CopyField(label, CopyField::Lines::one));
+        field->setText(text);
+    }
+    for (const auto& [label, field] : copyFields_)
+        copyForm_->setRowVisible(field,
+                                 std::ranges::count(texts, label, &std::pair<QString, QString>::first) > 0);
+    copyForm_->parentWidget()->show();
 }
 
 void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& response) {
@@ -226,14 +241,14 @@ void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& 
             steps << (state == "COMPLETED"_L1     ? u"✓ "_s
                       : state == "IN_PROGRESS"_L1 ? u"▸ "_s
                                                   : u"· "_s) +
-                         qt(*step.step_name);
+                         awsConstantText(qt(*step.step_name));
         }
         const QString error = qt(*it.error_info->error_string),
                       details = error.isEmpty() ? steps.join(u"  "_s) : error;
         lines.push_back({qt(*it.operation_arn),
                          {timeCell(it.creation_time->ms),
-                          {qt(*it.operation_type)},
-                          {qt(*it.operation_state), {}, {}, !error.isEmpty()},
+                          {awsConstantText(qt(*it.operation_type)), {}, qt(*it.operation_type)},
+                          awsStateCell(*it.operation_state),
                           {details, {}, details, !error.isEmpty()}}});
     }
     operations_->set(std::move(lines));

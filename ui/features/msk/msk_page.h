@@ -1,12 +1,11 @@
-// The Amazon MSK page: the cluster as the MSK console shows it with the API call for each value, its
+// The Amazon MSK page: the cluster as the MSK console shows it, with its
 // operations, configurations and tags, and export. UI thread.
 #pragma once
 
 #include "aws/types/kafka.h"
 #include "ui/features/msk/account_page.h"
 
-class QLabel;
-class QTabWidget;
+class QFormLayout;
 
 namespace ui {
 
@@ -27,8 +26,8 @@ private:
     QWidget* buildOperations();
     QWidget* buildTags();
     QWidget* buildExport();
-    void showFacts(const aws::kafka::GetBootstrapBrokers::Response& brokers);
-    void showCommand();
+    void showCluster();
+    void showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& brokers);
     void showOperations(const aws::kafka::ListClusterOperations::Response& response);
     void addTag();
     void removeTag();
@@ -36,10 +35,14 @@ private:
 
     QString endpoint_;
     aws::kafka::Cluster clusterInfo_;
-    std::map<QString, QString> commands_; ///< AWS CLI commands by summary row key.
+    DetailPane* header_;
+    QLabel* stateReason_;
+    QFormLayout* copyForm_;
+    std::map<QString, CopyField*> copyFields_; ///< By label.
+    std::map<QString, QLabel*> facts_;         ///< By path in the DescribeClusterV2 response.
     QTabWidget* tabs_;
-    CopyField *command_, *exported_;
-    TableCard *summaryTable_, *operations_, *tags_;
+    CopyField* exported_;
+    TableCard *operations_, *tags_;
     ConfigurationsTab* configurations_;
     QPushButton *removeTag_, *save_;
     QLabel* exportNote_;
