@@ -1,6 +1,7 @@
 #include "ui/features/pipelines/pipeline.h"
 
 #include "base/json/containers.h"
+#include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -20,6 +21,17 @@ struct PipelineText {
 
 QString pipelineName(const PipelineStatus& pipeline) {
     return pipeline.is_mapping() ? qt(pipeline.target).section(u":function:"_s, -1) : qt(pipeline.id);
+}
+
+LineCell pipelineState(const PipelineStatus& pipeline) {
+    const style::Colors& colors = style::colors();
+    const QString tip = PipelineText::tr("AWS state: %1").arg(qt(pipeline.state));
+    if (pipeline.is_disabled()) return pillCell(PipelineText::tr("Disabled"), colors.neutral, tip);
+    if (!pipeline.problem.empty())
+        return pillCell(PipelineText::tr("Failing"), colors.bad, tip + u'\n' + qt(pipeline.problem));
+    if (pipeline.state == "Enabled" || pipeline.state == "ACTIVE")
+        return pillCell(PipelineText::tr("Running"), colors.ok, tip);
+    return pillCell(PipelineText::tr("Updating"), colors.info, tip);
 }
 
 QString bufferText(const PipelineStatus& pipeline, qint64 nowMs) {

@@ -1,7 +1,8 @@
-// The display texts of event source mappings and Firehose streams. Pure functions; any thread.
+// The display texts of event source mappings and Firehose streams. UI thread.
 #pragma once
 
 #include "features/pipelines/api/status.h"
+#include "ui/core/models/lines_model.h"
 
 #include <QStringList>
 
@@ -11,6 +12,9 @@ using pipelines::PipelineStatus;
 
 /// The function's name for a mapping, and the stream's name otherwise.
 QString pipelineName(const PipelineStatus& pipeline);
+
+/// The state as a pill, in the same words for mappings and streams. The tooltip has AWS's own state.
+LineCell pipelineState(const PipelineStatus& pipeline);
 
 /// "1.2 MiB buffered, delivered in 40 s at the latest", or that nothing is buffered.
 QString bufferText(const PipelineStatus& pipeline, qint64 nowMs);

@@ -1,9 +1,5 @@
 #include "ui/features/pipelines/pipeline_detail.h"
 
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/components/log_view.h"
 #include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/batch_dialog.h"
@@ -12,28 +8,23 @@
 #include "ui/features/pipelines/pipeline_requests.h"
 
 #include <QDateTime>
-#include <QLabel>
-#include <QTabWidget>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
-    : QWidget(parent), cluster_(cluster) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    : DetailPane(parent), cluster_(cluster) {
+    body()->setSpacing(4);
     for (QLabel** label : {&problem_, &fix_, &buffer_}) {
-        column->addWidget(*label = new QLabel(this));
-        (*label)->setWordWrap(true);
+        body()->addWidget(*label = makeNote({}, this, style::Text::body, style::Tone::normal));
         (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     problem_->setObjectName(u"pipelineProblem"_s);
     fix_->setObjectName(u"pipelineFix"_s);
     style::styleLabel(problem_, style::Text::strong, style::Tone::bad);
     style::setTone(buffer_, style::Tone::muted);
-    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    body()->addWidget(tabs_ = makeTabs("pipelineTabs", this), 1);
     batches_ = new TableCard(u"pipelineBatches"_s, tr("Batches"),
                              {{tr("Time")},
                               {tr("Records"), true},
@@ -42,13 +33,12 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
                               {tr("Attempts"), true},
                               {tr("Offsets")},
                               {tr("Result")}},
-                             {100, 70, 75, 75, 70, 170, -180}, this);
+                             this);
     batches_->empty().set(u"clock"_s, tr("No batches yet"),
                           tr("Produce records to the topic to see them here."), {});
     batches_->empty().setCompact();
-    batches_->table().fit(0, u"00:00:00.000"_s);
-    properties_ = new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}},
-                                {160, -260}, this);
+    properties_ =
+        new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}}, this);
     tabs_->addTab(batches_, tr("Batches"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
     tabs_->addTab(properties_, tr("Properties"));
@@ -61,25 +51,24 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
 }
 
 QWidget* PipelineDetail::buildButtons() {
-    editFunction_ = makeButton(tr("Edit function…"), "editFunction", this, [this] {
+    editFunction_ = makeLinkButton(tr("Edit function…"), "editFunction", this, [this] {
         openLocalFunctionDialog(cluster_, PipelineMonitor::of(cluster_).clusterArn(), pipelineName(pipeline_),
                                 window());
     });
-    inspect_ = makeButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
+    inspect_ = makeLinkButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
         if (const pipelines::BatchSummary* batch = selectedBatch())
             openBatchDialog(cluster_, pipeline_, *batch, window());
     });
-    showObject_ = makeButton(tr("Show object"), "showObject", this, [this] {
+    showObject_ = makeLinkButton(tr("Show object"), "showObject", this, [this] {
         if (const pipelines::BatchSummary* batch = selectedBatch())
             cluster_.go(u"s3"_s, {qt(batch->bucket), qt(batch->key)});
     });
-    browse_ = makeButton(tr("Browse bucket"), "browseBucket", this,
-                         [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
+    browse_ = makeLinkButton(tr("Browse bucket"), "browseBucket", this,
+                             [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
     auto* buttons = new QWidget(this);
     QHBoxLayout* line = lineOf({}, {editFunction_, browse_, showObject_, inspect_});
     line->setContentsMargins(0, 0, 0, 0);
     buttons->setLayout(line);
-    for (QPushButton* button : buttons->findChildren<QPushButton*>()) style::setKind(button, "link"_L1);
     return buttons;
 }
 
@@ -93,12 +82,17 @@ void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
         log_->clear();
         checkLocalFunction();
     }
-    problem_->setText(qt(pipeline.problem));
-    fix_->setText(qt(pipeline.fix));
-    buffer_->setText(bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
-    problem_->setVisible(!pipeline.problem.empty());
-    fix_->setVisible(!pipeline.fix.empty());
-    buffer_->setVisible(!pipeline.is_mapping());
+    const QString topics = pipeline.topics.empty() ? u"Direct PUT"_s : qtList(pipeline.topics).join(u", "_s);
+    setHeading(pipelineName(pipeline),
+               pipeline.is_mapping() ? tr("Lambda function, invoked from %1").arg(topics)
+                                     : tr("Firehose stream from %1 to %2").arg(topics, qt(pipeline.target)));
+    const LineCell state = pipelineState(pipeline);
+    setStatus(state.text, *state.pill);
+    setOptionalText(problem_, qt(pipeline.problem));
+    setOptionalText(fix_, qt(pipeline.fix));
+    setOptionalText(buffer_, pipeline.is_mapping()
+                                 ? QString()
+                                 : bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
     QStringList log;
     for (const auto& line : pipeline.log) log << format::clockTime(line.time) + u"  "_s + qt(line.text);
     log_->setLines(log);
@@ -142,6 +136,7 @@ void PipelineDetail::showProperties() {
     const auto add = [&lines](const QString& title, const QString& value) {
         if (!value.isEmpty()) lines.push_back({title, {{title, qint64(lines.size())}, {value, {}, value}}});
     };
+    add(tr("AWS state"), qt(pipeline_.state));
     add(tr("Source"), pipeline_.source.empty() ? u"Direct PUT"_s : qt(pipeline_.source));
     add(tr("Topics"), qtList(pipeline_.topics).join(u", "_s));
     add(tr("Consumer group"), qt(pipeline_.group));

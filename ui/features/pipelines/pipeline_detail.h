@@ -2,19 +2,14 @@
 // thread.
 #pragma once
 
-#include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/table_card.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/pipelines/pipeline.h"
-
-class QLabel;
-class QPushButton;
-class QTabWidget;
 
 namespace ui {
 
 class LogTextView;
 
-class PipelineDetail : public QWidget {
+class PipelineDetail : public DetailPane {
     Q_OBJECT
 public:
     PipelineDetail(ClusterContext& cluster, QWidget* parent);

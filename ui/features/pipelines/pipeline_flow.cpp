@@ -45,9 +45,7 @@ FlowStage pipelineStage(const PipelineStatus& pipeline, qint64 nowMs) {
                   .kind = FlowKind::pipeline,
                   .caption = pipeline.is_mapping() ? u"Lambda"_s : u"Firehose"_s,
                   .name = pipelineName(pipeline),
-                  .status =
-                      joinFacts({pipeline.problem.empty() ? qt(pipeline.state) : DataFlow::tr("Failing"),
-                                 lagFact(pipeline.lag)}),
+                  .status = joinFacts({pipelineState(pipeline).text, lagFact(pipeline.lag)}),
                   .health = pipeline.problem.empty() ? FlowHealth::ok : FlowHealth::failed,
                   .problem = (qt(pipeline.problem) + u' ' + qt(pipeline.fix)).trimmed(),
                   .page = u"pipelines"_s,

@@ -2,9 +2,6 @@
 
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_actions.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
 #include "ui/features/msk/account_page.h"
@@ -15,7 +12,6 @@
 #include "ui/features/pipelines/s3_page.h"
 
 #include <QDialog>
-#include <QSplitter>
 
 namespace ui {
 
@@ -31,16 +27,12 @@ QString pipelineCount(const ClusterContext& cluster) {
 }
 
 Line pipelineLine(const PipelineStatus& it) {
-    const bool hasProblem = !it.problem.empty();
     const QString topics = qtList(it.topics).join(u", "_s);
     return {qt(it.arn),
             {{pipelineName(it), {}, qt(it.target)},
              {it.is_mapping() ? u"Lambda"_s : u"Firehose"_s},
              {topics, {}, topics},
-             {hasProblem ? PipelinesPage::tr("%1, with a problem").arg(qt(it.state)) : qt(it.state),
-              {},
-              qt(it.problem),
-              hasProblem},
+             pipelineState(it),
              countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet")),
              countCell(it.delivered_records, PipelinesPage::tr("Records since Riparium started")),
              countCell(it.failed_records,
@@ -82,7 +74,6 @@ void addPipelinePanes(PaneRegistry& registry) {
 
 PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(PipelineMonitor::of(cluster)) {
-    delete_ = makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); });
     toggle_ = makeButton({}, "togglePipeline", this, [this] {
         if (const PipelineStatus* it = monitor_.pipeline(list_->key()))
             change({aws::lambda::UpdateEventSourceMapping{.uuid = it->id, .enabled = it->is_disabled()},
@@ -90,15 +81,11 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     });
     edit_ = makeButton(tr("Edit…"), "editPipeline", this, [this] { edit(); });
     createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
-    createMapping_ = makeButton(tr("Create mapping…"), "createMapping", this, [this] {
+    createMapping_ = makePrimaryButton(tr("Create mapping…"), "createMapping", this, [this] {
         watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
     });
-    style::setKind(createMapping_, "primary"_L1);
-    QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {},
-                                    {delete_, toggle_, edit_, createStream_, createMapping_});
+    QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {}, {createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
-    auto* splitter = new QSplitter(Qt::Vertical, this);
-    splitter->setChildrenCollapsible(false);
     list_ = new TableCard(u"pipelines"_s, tr("Pipelines"),
                           {{tr("Pipeline")},
                            {tr("Type")},
@@ -107,10 +94,11 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
                            {tr("Lag"), true},
                            {tr("Delivered"), true},
                            {tr("Failed"), true}},
-                          {-140, 80, 130, 190, 80, 90, 70}, splitter);
-    detail_ = new PipelineDetail(cluster, splitter);
-    splitter->setSizes({2000, 3000});
-    column->addWidget(splitter, 1);
+                          this);
+    detail_ = new PipelineDetail(cluster, this);
+    detail_->addActions(
+        {edit_, toggle_, makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); })});
+    column->addWidget(makeSplitter(Qt::Vertical, list_, 1, detail_, 2), 1);
     monitor_.setPage(this);
     connect(&monitor_, &PipelineMonitor::changed, this, [this] {
         if (isVisible()) showList();
@@ -159,11 +147,8 @@ void PipelinesPage::showList() {
 
 void PipelinesPage::showSelected() {
     const PipelineStatus* it = monitor_.pipeline(list_->key());
-    const QString none = it ? QString() : tr("Select a pipeline first.");
-    enableUnless(delete_, none);
-    enableUnless(edit_, none);
-    enableUnless(toggle_,
-                 it && !it->is_mapping() ? tr("As on AWS, a Firehose stream cannot be disabled.") : none);
+    enableUnless(toggle_, it && !it->is_mapping() ? tr("As on AWS, a Firehose stream cannot be disabled.")
+                                                  : QString());
     toggle_->setText(it && it->is_disabled() ? tr("Enable") : tr("Disable"));
     detail_->setVisible(it != nullptr);
     if (it) detail_->setPipeline(*it);
@@ -175,7 +160,7 @@ void PipelinesPage::createStream() {
     };
     const auto described = [this, openForm](const UpstreamStatus& upstream) {
         if (!upstream.needsInstall) return openForm();
-        promptInstall(cluster_, this, awsEmulatorComponent,
+        promptInstall(cluster_.account(), this, awsEmulatorComponent,
                       tr("A Firehose stream writes to S3, which the AWS emulator provides."), openForm);
     };
     describeUpstream(cluster_.account(), this, described,

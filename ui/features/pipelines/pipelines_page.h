@@ -42,7 +42,7 @@ private:
     Banner* banner_;
     TableCard* list_;
     PipelineDetail* detail_;
-    QPushButton *createMapping_, *createStream_, *edit_, *toggle_, *delete_;
+    QPushButton *createMapping_, *createStream_, *edit_, *toggle_;
 };
 
 } // namespace ui
