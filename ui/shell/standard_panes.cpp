@@ -1,7 +1,6 @@
 #include "ui/shell/standard_panes.h"
 
 #include "ui/features/brokers/broker_panes.h"
-#include "ui/features/components/components_page.h"
 #include "ui/features/configuration/configuration_panes.h"
 #include "ui/features/connectors/connectors_page.h"
 #include "ui/features/dataflow/data_flow_page.h"
@@ -50,7 +49,6 @@ void addStandardPanes(PaneRegistry& registry) {
     addDataFlowPanes(registry);
     addMskPanes(registry);
     addPipelinePanes(registry);
-    addComponentPanes(registry);
 }
 
 std::vector<ServiceSettings> standardServices() {

@@ -6,6 +6,7 @@
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/features/components/components_page.h"
 #include "ui/features/help/help_actions.h"
 #include "ui/features/migration/migration_actions.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
@@ -445,6 +446,7 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addLifecycleActions(registry, window);
     addEditAndNavigationActions(registry, window);
     addLayoutActions(registry, window);
+    addComponentPanes(registry, window.openClusters().account());
     addPreferencesActions(registry);
     addThemes(registry);
     addLanguages(registry, window);

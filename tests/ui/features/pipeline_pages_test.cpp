@@ -4,6 +4,7 @@
 #include "support/test_program.h"
 #include "tables.h"
 #include "ui/core/style/format.h"
+#include "ui/core/widgets/detail_pane.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
@@ -234,6 +235,20 @@ private slots:
         support::settle(f);
         QVERIFY(ui::PipelineMonitor::of(f.cluster).withProblems().empty());
     }
+    void mappings_and_streams_share_their_states_and_the_detail_names_the_pipeline() {
+        for (const auto& [state, word] :
+             {std::pair("Enabled", "Running"), {"ACTIVE", "Running"}, {"Disabling", "Disabled"}}) {
+            const ui::LineCell cell = ui::pipelineState({.state = state});
+            QCOMPARE(cell.text, QLatin1StringView(word));
+            QVERIFY(cell.toolTip.contains(QLatin1StringView(state)));
+        }
+        PipelineWindow f;
+        f.go(u"pipelines"_s, {u"arn:mapping"_s});
+        QCOMPARE(f.column("pipelines", 3), u"Running|Failing"_s);
+        const auto* detail = f.window().findChild<ui::DetailPane*>();
+        QCOMPARE(detail->accessibleName(), u"billing"_s);
+        QCOMPARE(detail->findChild<ui::StatusPill*>()->text(), u"Failing"_s);
+    }
     void a_failed_batch_is_inspected_and_replayed() {
         PipelineWindow f;
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
@@ -340,6 +355,17 @@ private slots:
         QVERIFY(f.shows(u"SQL "_s + f.column("components", 5)));
     }
 
+    void components_are_managed_without_a_cluster() {
+        support::WindowFixture f;
+        support::scriptEmulator(*f.account, "{}");
+        f.window().findChild<QAction*>(u"app.preferences"_s)->trigger();
+        f.find<QDialog>("preferences")->findChild<QTabWidget*>()->setCurrentIndex(1);
+        QTRY_VERIFY(f.find<QPushButton>("removeComponent")->isEnabled());
+        QVERIFY(!f.find<QPushButton>("showComponentLog")->isEnabled());
+        f.find<QPushButton>("removeComponent")->click();
+        f.find<QPushButton>("submit")->click();
+        QTRY_VERIFY(f.account->operations.contains(u"RemoveComponent"_s));
+    }
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
         f.setEmulator("{'process': {'state': 'RUNNING', 'memoryBytes': 88080384, 'cpuCores': 0.5}}");

@@ -1,16 +1,9 @@
 #include "ui/features/components/components_page.h"
 
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/pane_registry.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/components/install_dialog.h"
-
-#include <QLabel>
-#include <QLineEdit>
 
 namespace ui {
 
@@ -29,11 +22,16 @@ Line componentLine(const ComponentStatus& it, const api::ServiceStatus& service)
     const qint64 memory = *it.process->memory_bytes + service.memory_bytes;
     const bool serves = isInstalled(it) && service.memory_bytes > 0;
     const auto& process = it.process.optional;
+    const style::Colors& colors = style::colors();
+    const style::StateColors& state = !problem.isEmpty()  ? colors.bad
+                                      : isInstalling(it)  ? colors.info
+                                      : process || serves ? colors.ok
+                                                          : colors.neutral;
     return {qt(*it.name),
             {{qt(*it.name)},
              {qt(*it.program) + u' ' + qt(*it.version)},
              {qt(*it.licence), {}, qt(*it.licence)},
-             {serves ? ComponentMonitor::tr("Running") : stateText(it), {}, problem, !problem.isEmpty()},
+             pillCell(serves ? ComponentMonitor::tr("Running") : stateText(it), state, problem),
              {format::bytes(*it.installed_bytes), qint64(*it.installed_bytes)},
              {memory > 0 ? format::bytes(memory) : QString(format::none), memory},
              countCell(process ? *process->restarts : -1, qt(*it.process->last_error))}};
@@ -41,32 +39,29 @@ Line componentLine(const ComponentStatus& it, const api::ServiceStatus& service)
 
 } // namespace
 
-void addComponentPanes(PaneRegistry& registry) {
-    registry.add(
-        PaneInfo{.id = u"components"_s,
-                 .title = ComponentsPage::tr("Components"),
-                 .help = "components.md#manage-components-in-the-window",
-                 .area = PaneArea::preferences,
-                 .icon = u"download"_s,
-                 .create = makePage<ComponentsPage>,
-                 .keywords = u"install, aws-emulator, MiniStack, upstream, Java, LocalStack, Floci, moto"_s,
-                 .needs = &api::Capabilities::local_cluster});
+void addComponentPanes(PaneRegistry& registry, AccountLink& account) {
+    registry.add(PaneInfo{
+        .id = u"components"_s,
+        .title = ComponentsPage::tr("Components"),
+        .help = "components.md#manage-components-in-the-window",
+        .area = PaneArea::preferences,
+        .icon = u"download"_s,
+        .perApplication = true,
+        .create = [&account](ClusterContext* cluster,
+                             QWidget* parent) { return new ComponentsPage(account, cluster, parent); },
+        .keywords = u"install, aws-emulator, MiniStack, upstream, Java, LocalStack, Floci, moto"_s});
 }
 
-ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
-    : Page(parent), cluster_(cluster), monitor_(ComponentMonitor::of(cluster.account())) {
+ComponentsPage::ComponentsPage(AccountLink& account, ClusterContext* cluster, QWidget* parent)
+    : Page(parent), account_(account), cluster_(cluster), monitor_(ComponentMonitor::of(account)) {
     showLog_ = makeButton(tr("Show log"), "showComponentLog", this, [this] {
-        cluster_.go(u"logs"_s, {u"component"_s, list_->key()});
+        cluster_->go(u"logs"_s, {u"component"_s, list_->key()});
         window()->close();
     });
     remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
-    install_ = makeButton(tr("Install…"), "installSelected", this,
-                          [this] { promptInstall(cluster_, this, list_->key(), {}, {}); });
-    style::setKind(install_, "primary"_L1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->addLayout(lineOf({}, {showLog_, remove_, install_}));
-    column->addWidget(banner_ = new Banner(this));
+    install_ = makePrimaryButton(tr("Install…"), "installSelected", this,
+                                 [this] { promptInstall(account_, this, list_->key(), {}, {}); });
+    QVBoxLayout* column = beginTab(this, lineOf({}, {showLog_, remove_, install_}));
     list_ = new TableCard(u"components"_s, tr("Components"),
                           {{tr("Component")},
                            {tr("Program")},
@@ -75,16 +70,13 @@ ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
                            {tr("Size"), true},
                            {tr("Memory"), true},
                            {tr("Restarts"), true}},
-                          {120, -130, 90, 150, 80, 80, 70}, this);
+                          this);
     column->addWidget(list_, 1);
-    column->addWidget(summary_ = new QLabel(this));
-    column->addWidget(problem_ = new QLabel(this));
-    style::setTone(summary_, style::Tone::muted);
-    style::setTone(problem_, style::Tone::bad);
+    column->addWidget(summary_ = makeNote({}, this));
+    column->addWidget(problem_ = makeNote({}, this, style::Text::body, style::Tone::bad));
     column->addWidget(buildUpstreamCard());
-    for (QLabel* label : {summary_, problem_, upstream_}) label->setWordWrap(true);
     connect(&monitor_, &ComponentMonitor::updated, this, &ComponentsPage::showList);
-    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ComponentsPage::showList);
+    if (cluster) connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, &ComponentsPage::showList);
     connect(list_, &TableCard::selectionChanged, this, &ComponentsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, install_, &QPushButton::click);
     showList();
@@ -95,7 +87,7 @@ QWidget* ComponentsPage::buildUpstreamCard() {
     changeUpstream_ = makeButton(tr("Change…"), "changeUpstream", this, [this] { promptUpstream(); });
     changeUpstream_->setEnabled(false);
     card->header()->addWidget(changeUpstream_);
-    card->body()->addWidget(upstream_ = new QLabel(card));
+    card->body()->addWidget(upstream_ = makeNote({}, card));
     return card;
 }
 
@@ -108,7 +100,8 @@ void ComponentsPage::showList() {
     std::vector<Line> lines;
     for (const ComponentStatus& component : monitor_.components())
         lines.push_back(
-            componentLine(component, cluster_.bridge().cluster().features.status(*component.name)));
+            componentLine(component, cluster_ ? cluster_->bridge().cluster().features.status(*component.name)
+                                              : api::ServiceStatus()));
     list_->set(std::move(lines));
     if (list_->key().isEmpty() && !monitor_.components().empty())
         list_->select(qt(*monitor_.components().front().name));
@@ -124,30 +117,33 @@ void ComponentsPage::showSelected() {
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
     enableUnless(install_, installed ? tr("The component is already installed.") : none);
     enableUnless(remove_, missing);
-    enableUnless(showLog_, installed ? serviceText(*it->name).componentLogs : missing);
+    enableUnless(showLog_, !installed                            ? missing
+                           : !cluster_ || cluster_->isExternal() ? tr("Open a local cluster to read logs.")
+                                                                 : serviceText(*it->name).componentLogs);
     summary_->setText(it ? qt(*it->summary) : QString());
-    problem_->setText(it ? componentProblem(*it) : QString());
-    problem_->setVisible(!problem_->text().isEmpty());
+    setOptionalText(problem_, it ? componentProblem(*it) : QString());
 }
 
 void ComponentsPage::confirmRemove() {
     const QString name = list_->key();
     const QString consequences = serviceText(name.toStdString()).componentRemoval;
-    const Deletion deletion{
-        name, tr("Remove %1?").arg(name),
+    auto* dialog = new DialogFrame(
+        tr("Remove %1?").arg(name),
         !consequences.isEmpty()
             ? consequences
             : tr("Whatever uses the component stops working until you install it again. Its data is kept."),
-        tr("Remove")};
-    confirmDeletion(cluster_, this, deletion, [this, name] {
-        banner_->progress(tr("Removing %1…").arg(name));
-        const auto removed = [this](const auto&) {
-            banner_->hide();
-            monitor_.refresh();
-        };
-        cluster_.account().call(aws::riparium::RemoveComponent{name.toStdString()}, this, removed,
-                                [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
-    });
+        this);
+    dialog->setSubmit(
+        tr("Remove"),
+        [this, dialog, name] {
+            const DialogFrame::Completion done = dialog->beginWork(tr("Removing %1…").arg(name));
+            account_.call(
+                aws::riparium::RemoveComponent{name.toStdString()}, dialog, [done](const auto&) { done({}); },
+                done);
+        },
+        DialogFrame::danger);
+    connect(dialog, &QDialog::accepted, &monitor_, &ComponentMonitor::refresh);
+    dialog->openStandalone();
 }
 
 void ComponentsPage::loadUpstream() {
@@ -158,24 +154,26 @@ void ComponentsPage::loadUpstream() {
                               "forwarded to %1.")
                                .arg(upstream.url.isEmpty() ? QString(awsEmulatorComponent) : upstream.url));
     };
-    describeUpstream(cluster_.account(), this, loaded,
+    describeUpstream(account_, this, loaded,
                      [this](const QString& why) { enableUnless(changeUpstream_, why); });
 }
 
 void ComponentsPage::promptUpstream() {
-    auto* dialog = new FormDialog(cluster_, tr("Choose the AWS emulator"),
-                                  tr("Enter the URL of your own LocalStack, Floci or moto. Leave it empty to "
-                                     "use the component aws-emulator. Buckets and functions are not copied."),
-                                  window());
-    QLineEdit* url = dialog->addLine(tr("Upstream URL"), upstreamUrl_, u"http://localhost:4566"_s);
+    auto* dialog =
+        new DialogFrame(tr("Choose the AWS emulator"),
+                        tr("Enter the URL of your own LocalStack, Floci or moto. Leave it empty to "
+                           "use the component aws-emulator. Buckets and functions are not copied."),
+                        this);
+    QLineEdit* url = dialog->form().addLine(tr("Upstream URL"), upstreamUrl_, u"http://localhost:4566"_s);
     url->setObjectName(u"upstreamUrl"_s);
     connect(dialog, &QDialog::accepted, this, &ComponentsPage::loadUpstream);
-    dialog->openWithAsyncAction(tr("Save"), "primary"_L1,
-                                [&account = cluster_.account(), dialog, url](const auto& conclude) {
-                                    account.call(
-                                        aws::riparium::PutUpstream{url->text().trimmed().toStdString()},
-                                        dialog, [conclude](const auto&) { conclude({}); }, conclude);
-                                });
+    dialog->setSubmit(tr("Save"), [this, dialog, url] {
+        const DialogFrame::Completion done = dialog->beginWork();
+        account_.call(
+            aws::riparium::PutUpstream{url->text().trimmed().toStdString()}, dialog,
+            [done](const auto&) { done({}); }, done);
+    });
+    dialog->openStandalone();
 }
 
 } // namespace ui

@@ -4,21 +4,19 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/components/component_monitor.h"
-
-class QLabel;
 
 namespace ui {
 
 class PaneRegistry;
 
-void addComponentPanes(PaneRegistry& registry);
+void addComponentPanes(PaneRegistry& registry, AccountLink& account);
 
 class ComponentsPage : public Page {
     Q_OBJECT
 public:
-    explicit ComponentsPage(ClusterContext& cluster, QWidget* parent = nullptr);
+    /// `cluster` shows the logs. It is null if none is open.
+    ComponentsPage(AccountLink& account, ClusterContext* cluster, QWidget* parent);
     void open(const QStringList& path) override;
 
 private:
@@ -29,10 +27,10 @@ private:
     void loadUpstream();
     void promptUpstream();
 
-    ClusterContext& cluster_;
+    AccountLink& account_;
+    ClusterContext* cluster_;
     ComponentMonitor& monitor_;
     QString upstreamUrl_;
-    Banner* banner_;
     TableCard* list_;
     QLabel *summary_, *problem_, *upstream_;
     QPushButton *install_, *remove_, *showLog_, *changeUpstream_;

@@ -122,11 +122,13 @@ void InstallDialog::showStatus(const QString& text, style::Tone tone) {
 
 } // namespace
 
-void promptInstall(ClusterContext& cluster, QWidget* owner, const QString& component, const QString& purpose,
+void promptInstall(AccountLink& account, QWidget* owner, const QString& component, const QString& purpose,
                    std::function<void()> then) {
-    auto* dialog = new InstallDialog(cluster.account(), component, purpose, owner->window());
+    auto* dialog = new InstallDialog(account, component, purpose, owner->window());
     if (then) QObject::connect(dialog, &QDialog::accepted, owner, std::move(then));
-    openDialog(cluster, dialog);
+    QObject::connect(owner, &QObject::destroyed, dialog, &QObject::deleteLater);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
 }
 
 void describeUpstream(AccountLink& account, QObject* context, std::function<void(const UpstreamStatus&)> done,

@@ -1,7 +1,7 @@
 // Asks for consent before a managed component is downloaded, and shows the installation. UI thread.
 #pragma once
 
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/bridge/account_link.h"
 
 class QWidget;
 
@@ -9,7 +9,7 @@ namespace ui {
 
 /// Opens the dialog "installComponent" over `owner`'s window. `purpose` says why the component is needed, and
 /// may be empty. `then` is called once it is installed, if `owner` still exists.
-void promptInstall(ClusterContext& cluster, QWidget* owner, const QString& component, const QString& purpose,
+void promptInstall(AccountLink& account, QWidget* owner, const QString& component, const QString& purpose,
                    std::function<void()> then);
 
 /// The AWS emulator to which the account forwards S3, Lambda functions and other services.

@@ -59,8 +59,8 @@ FunctionFields::FunctionFields(ClusterContext& cluster, QFormLayout& rows, const
     hint_->setWordWrap(true);
     style::styleLabel(hint_, style::Text::caption, style::Tone::muted);
     install_ = makeButton(tr("Install the AWS emulator…"), "installEmulator", owner, [this] {
-        promptInstall(cluster_, install_, awsEmulatorComponent, tr("The AWS emulator runs Lambda functions."),
-                      [this] { showKind(); });
+        promptInstall(cluster_.account(), install_, awsEmulatorComponent,
+                      tr("The AWS emulator runs Lambda functions."), [this] { showKind(); });
     });
     install_->setAutoDefault(false);
     install_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);

@@ -52,8 +52,9 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     connect(&list_->table(), &DataTable::rowActivated, this, &S3Page::activate);
     connect(new QShortcut(Qt::Key_Backspace, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
             &QShortcut::activated, up_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::triggered, this,
-            [this] { promptInstall(cluster_, this, awsEmulatorComponent, {}, [this] { reload(); }); });
+    connect(&list_->empty(), &EmptyState::triggered, this, [this] {
+        promptInstall(cluster_.account(), this, awsEmulatorComponent, {}, [this] { reload(); });
+    });
 }
 
 void S3Page::open(const QStringList& path) {

@@ -1,14 +1,10 @@
 #include "ui/shell/dialogs/preferences_dialog.h"
 
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/shell/closing.h"
 
 #include <QCoreApplication>
-#include <QDialog>
-#include <QFormLayout>
-#include <QTabWidget>
 #include <map>
 
 namespace ui {
@@ -64,37 +60,22 @@ QWidget* makeGeneralPreferences(const PaneRegistry& registry, QDialog* dialog) {
     return tab;
 }
 
-QWidget* makePreferencesTab(const PaneInfo& pane, ClusterContext* cluster, QWidget* parent) {
-    if (cluster && pane.appliesTo(*cluster)) return pane.create(cluster, parent);
-    auto* empty = new EmptyState(parent);
-    empty->set(pane.icon, pane.title, Preferences::tr("Switch to a local cluster first."), {});
-    return empty;
-}
-
 void showPreferences(const PaneRegistry& registry, ClusterContext* cluster, QWidget* window,
                      const QString& tab) {
-    auto* dialog = new QDialog(window);
-    dialog->setObjectName(u"preferences"_s);
-    QVBoxLayout* column = beginDialog(dialog, Preferences::tr("Preferences"));
-    auto* tabs = new QTabWidget(dialog);
+    auto* dialog = withName(new DialogFrame(Preferences::tr("Preferences"), {}, window), "preferences");
+    QTabWidget* tabs = makeTabs("preferenceTabs", dialog);
     tabs->setAccessibleName(dialog->windowTitle());
     tabs->addTab(makeGeneralPreferences(registry, dialog), Preferences::tr("General"));
     QObject::connect(tabs, &QTabWidget::currentChanged, tabs, [tabs] {
         if (auto* page = qobject_cast<Page*>(tabs->currentWidget())) page->open({});
     });
     for (const PaneInfo* pane : registry.panes(PaneArea::preferences)) {
-        const int index = tabs->addTab(makePreferencesTab(*pane, cluster, tabs), pane->title);
+        const int index = tabs->addTab(pane->create(cluster, tabs), pane->title);
         if (pane->id == tab) tabs->setCurrentIndex(index);
     }
-    column->addWidget(tabs, 1);
-    column->addLayout(lineOf({}, {makeButton(Preferences::tr("Close"), "closePreferences", dialog,
-                                             [dialog] { dialog->accept(); })}));
-    // Enter in a tab's table must not also press a button.
-    for (QPushButton* button : dialog->findChildren<QPushButton*>()) button->setAutoDefault(false);
+    dialog->body().addWidget(tabs, 1);
     dialog->resize(860, 540);
-    if (cluster) return openDialog(*cluster, dialog);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    cluster ? openDialog(*cluster, dialog) : dialog->openStandalone();
 }
 
 } // namespace
@@ -117,6 +98,7 @@ void addPreferencesActions(PaneRegistry& registry) {
         registry.add(ActionInfo{.id = u"preferences."_s + pane->id,
                                 .title = pane->title + u'…',
                                 .icon = pane->icon,
+                                .needsCluster = false,
                                 .run = show(pane->id),
                                 .keywords = pane->keywords,
                                 .page = pane->id});
