@@ -1,6 +1,8 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/widgets/elided_label.h"
 #include "ui/shell/new_cluster/draft_canvas.h"
+#include "ui/shell/new_cluster/layout_panels.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
 #include <QApplication>
@@ -85,7 +87,7 @@ private slots:
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
         QVERIFY(w.layout().azs[0].brokers.empty());
         QVERIFY(!w.button(u"createAndStart"_s)->isEnabled());
-        QVERIFY(w.text("detail").contains(u"AZ a has no broker"_s));
+        QVERIFY(w.text("problem").contains(u"AZ a has no broker"_s));
     }
     void a_broker_that_is_dropped_on_an_az_moves_there() {
         NewClusterWizardFixture w;
@@ -131,13 +133,13 @@ private slots:
         NewClusterWizardFixture w;
         w.field("name")->clear();
         QTest::keyClicks(w.field("name"), u"orders lab"_s);
-        QVERIFY(w.text("nameProblem").contains(u"letters, digits"_s));
-        QVERIFY(w.text("nameProblem").contains(u"not a space"_s));
-        QVERIFY(!w.text("detail").contains(u"letters, digits"_s)); // The error is shown only once.
+        QVERIFY(w.field("name")->accessibleDescription().contains(u"letters, digits"_s));
+        QVERIFY(w.field("name")->accessibleDescription().contains(u"not a space"_s));
+        QVERIFY(!w.text("problem").contains(u"letters, digits"_s)); // The error is shown only once.
         QVERIFY(!w.button(u"create"_s)->isEnabled());
         QVERIFY(!w.button(u"create"_s)->toolTip().isEmpty());
         w.field("name")->setText(u"orders-lab"_s);
-        QVERIFY(w.text("nameProblem").isEmpty());
+        QVERIFY(w.field("name")->accessibleDescription().isEmpty());
         QVERIFY(w.button(u"create"_s)->isEnabled());
     }
     void reducing_the_az_count_keeps_all_brokers() {
@@ -151,7 +153,8 @@ private slots:
     void the_summary_describes_the_new_cluster() {
         NewClusterWizardFixture w;
         w.dialog->findChild<QSpinBox*>(u"storage"_s)->setValue(20);
-        const QString summary = w.text("summary");
+        const QString summary =
+            w.dialog->findChild<ui::FaultToleranceCard*>()->findChild<ui::ElidedLabel*>()->text();
         QVERIFY2(summary.contains(u"3 × 20 GiB"_s), qPrintable(summary));
         QCOMPARE(w.layout().storage_bytes(), 60LL << 30);
     }
@@ -160,7 +163,7 @@ private slots:
         w.field("folder")->setText(u"/dev/null/data"_s);
         emit w.field("folder")->textEdited(u"/dev/null/data"_s);
         QVERIFY(!w.button(u"createAndStart"_s)->isEnabled());
-        QVERIFY(w.text("detail").contains(u"cannot be written"_s));
+        QVERIFY(w.field("folder")->accessibleDescription().contains(u"cannot be written"_s));
     }
     void enter_creates_and_starts() {
         NewClusterWizardFixture w;

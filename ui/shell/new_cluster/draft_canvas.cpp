@@ -1,21 +1,18 @@
 #include "ui/shell/new_cluster/draft_canvas.h"
 
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/painting.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QDrag>
 #include <QDragEnterEvent>
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QMenu>
 #include <QMimeData>
 #include <QPainter>
 #include <QPushButton>
 #include <QScopedValueRollback>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -25,10 +22,6 @@ namespace {
 
 int brokerOf(const QMimeData* data) {
     return data->data(QLatin1StringView(DraftColumn::mime)).toInt();
-}
-
-QString gibText(int gib) {
-    return u"%1 GiB"_s.arg(gib);
 }
 
 // The controller ids in an AZ. There are three, spread across the AZs, or one in a single AZ.
@@ -120,7 +113,7 @@ void DraftCard::paintEvent(QPaintEvent*) {
     painter.setPen(c.textMuted);
     painter.drawText(inside, Qt::AlignRight | Qt::AlignTop, address_);
     painter.drawText(inside.adjusted(0, line, 0, 0), Qt::AlignLeft | Qt::AlignTop,
-                     tr("storage %1").arg(gibText(draft_.storageGib())));
+                     tr("storage %1 GiB").arg(draft_.storageGib()));
     painter.drawText(inside.adjusted(0, 2 * line - 1, 0, 0), Qt::AlignLeft | Qt::AlignTop,
                      draft_.layout().listeners.plaintext
                          ? tr("plaintext %1").arg(draft_.layout().plaintext_port)
@@ -203,13 +196,10 @@ DraftColumn::DraftColumn(LayoutDraft& draft, int az, QWidget* parent)
     addButton_->setObjectName(u"addBroker%1"_s.arg(az));
     addButton_->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
     style::setKind(addButton_, "dashed"_L1);
-    errorLabel_ = new QLabel(this);
-    errorLabel_->setWordWrap(true);
-    style::styleLabel(errorLabel_, style::Text::caption, style::Tone::bad);
+    errorLabel_ = makeNote({}, this, style::Text::caption, style::Tone::bad);
     errorLabel_->hide();
-    hint_ = new QLabel(this);
+    hint_ = makeLabel({}, this, style::Text::caption, style::Tone::accent);
     hint_->setAlignment(Qt::AlignCenter);
-    style::styleLabel(hint_, style::Text::caption, style::Tone::accent);
     hint_->hide();
     body()->addWidget(addButton_);
     body()->addWidget(hint_);
@@ -218,8 +208,7 @@ DraftColumn::DraftColumn(LayoutDraft& draft, int az, QWidget* parent)
 }
 
 void DraftColumn::setProblem(const QString& message) {
-    errorLabel_->setText(message);
-    errorLabel_->setVisible(!message.isEmpty());
+    setOptionalText(errorLabel_, message);
 }
 
 void DraftColumn::dragEnterEvent(QDragEnterEvent* event) {

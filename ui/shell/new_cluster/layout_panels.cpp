@@ -1,14 +1,11 @@
 #include "ui/shell/new_cluster/layout_panels.h"
 
 #include "ui/core/style/colors.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
+#include "ui/core/widgets/form_layout.h"
+#include "ui/core/widgets/layouts.h"
 
-#include <QGridLayout>
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QPainter>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -61,19 +58,14 @@ class FaultToleranceCard::Line : public QWidget {
 public:
     explicit Line(QWidget* parent) : QWidget(parent) {
         icon_ = new ToleranceIcon(this);
-        title_ = new QLabel(this);
-        message_ = new QLabel(this);
-        message_->setWordWrap(true);
-        QFont medium = style::font(style::Text::body);
-        medium.setWeight(QFont::Medium);
-        title_->setFont(medium);
-        style::styleLabel(message_, style::Text::caption, style::Tone::muted);
+        title_ = makeLabel({}, this, style::Text::strong);
+        message_ = makeNote({}, this, style::Text::caption);
         auto* words = new QVBoxLayout;
         words->setSpacing(2);
         words->addWidget(title_);
         words->addWidget(message_);
         auto* row = new QHBoxLayout(this);
-        row->setContentsMargins(0, 4, 0, 4);
+        row->setContentsMargins(0, 0, 0, 0);
         row->setSpacing(10);
         row->addWidget(icon_, 0, Qt::AlignTop);
         row->addLayout(words, 1);
@@ -99,9 +91,7 @@ FaultToleranceCard::FaultToleranceCard(QWidget* parent) : Card(tr("Fault toleran
         body()->addWidget(makeSeparatorLine(this));
         body()->addWidget(line);
     }
-    topicDefaultsLabel_ = new QLabel(this);
-    topicDefaultsLabel_->setWordWrap(true);
-    style::styleLabel(topicDefaultsLabel_, style::Text::caption, style::Tone::muted);
+    topicDefaultsLabel_ = makeNote({}, this, style::Text::caption);
     body()->addWidget(makeSeparatorLine(this));
     body()->addWidget(topicDefaultsLabel_);
     processKillRow_->set(ToleranceLevel::full, tr("Riparium is killed"),
@@ -141,30 +131,13 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
 ClientsCard::ClientsCard(QWidget* parent) : Card(tr("Clients connect to"), parent) {
     servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
     body()->addWidget(servers_);
-    auto* grid = new QGridLayout;
-    grid->setHorizontalSpacing(16);
-    grid->setVerticalSpacing(6);
-    const auto line = [&](int row, const QString& what, const QString& how) {
-        auto* name = new QLabel(what, this);
-        QFont medium = style::font(style::Text::body);
-        medium.setWeight(QFont::Medium);
-        name->setFont(medium);
-        auto* words = new QLabel(how, this);
-        words->setWordWrap(true);
-        style::setTone(words, style::Tone::muted);
-        grid->addWidget(name, row, 0, Qt::AlignTop);
-        grid->addWidget(words, row, 1);
-        return words;
-    };
-    security_ = line(0, tr("Security"), {});
-    line(1, tr("Kafka"), tr("the 4.x protocol, with MSK's defaults"));
-    grid->setColumnStretch(1, 1);
-    body()->addLayout(grid);
-    auto* note = new QLabel(
-        tr("If these addresses are taken, the next free ones are used. The Overview page shows them."), this);
-    note->setWordWrap(true);
-    style::styleLabel(note, style::Text::caption, style::Tone::muted);
-    body()->addWidget(note);
+    auto* form = new FormLayout;
+    body()->addLayout(form);
+    form->addRow(tr("Security"), security_ = makeNote({}, this));
+    form->addRow(u"Kafka"_s, makeNote(tr("the 4.x protocol, with MSK's defaults"), this));
+    body()->addWidget(makeNote(
+        tr("If these addresses are taken, the next free ones are used. The Overview page shows them."), this,
+        style::Text::caption));
 }
 
 void ClientsCard::setBootstrap(const QString& bootstrap) {

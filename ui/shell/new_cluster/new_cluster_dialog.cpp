@@ -1,8 +1,6 @@
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/shell/new_cluster/draft_canvas.h"
 #include "ui/shell/new_cluster/layout_panels.h"
@@ -10,29 +8,14 @@
 #include "ui/shell/standard_panes.h"
 
 #include <QButtonGroup>
-#include <QCheckBox>
-#include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
-#include <QGridLayout>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QSpinBox>
 #include <QStorageInfo>
-#include <QVBoxLayout>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString defaultFolder(const QString& name) {
-    return u"~/Riparium/"_s + name;
-}
 
 // The nearest existing ancestor folder, which determines the disk.
 QString nearestExistingFolder(QString path) {
@@ -44,31 +27,23 @@ QString nearestExistingFolder(QString path) {
     return path;
 }
 
-QPushButton* makeSegmentButton(const QString& text, QButtonGroup* group, int id, QWidget* parent) {
-    auto* button = new QPushButton(text, parent);
+QWidget* makeSegmentButton(const QString& text, const QString& name, QButtonGroup& group, int id) {
+    auto* button = new QPushButton(text);
+    button->setObjectName(name);
+    button->setAccessibleName(text);
     button->setCheckable(true);
-    button->setAutoDefault(false);
     style::setKind(button, "segment"_L1);
-    group->addButton(button, id);
+    group.addButton(button, id);
     return button;
-}
-
-QLabel* caption(const QString& text, QWidget* buddy, QWidget* parent) {
-    auto* label = new QLabel(text, parent);
-    style::styleLabel(label, style::Text::caption, style::Tone::muted);
-    label->setBuddy(buddy);
-    return label;
 }
 
 /// Adds the check box of an optional feature, with one line of explanation below it.
 QCheckBox* addOption(Card& card, const QString& title, const char* name, const QString& summary,
                      const QString& toolTip) {
-    auto* box = new QCheckBox(title, &card);
-    box->setObjectName(QLatin1StringView(name));
+    QCheckBox* box = withName(new QCheckBox(title, &card), name);
     box->setToolTip(toolTip);
     box->setAccessibleDescription(summary);
-    QLabel* note = caption(summary, nullptr, &card);
-    note->setWordWrap(true);
+    QLabel* note = makeNote(summary, &card, style::Text::caption);
     note->setContentsMargins(22, 0, 0, 0); // Aligned with the text of the check box.
     auto* lines = new QVBoxLayout;
     lines->setSpacing(0);
@@ -80,129 +55,82 @@ QCheckBox* addOption(Card& card, const QString& title, const char* name, const Q
 
 } // namespace
 
-NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent) : QDialog(parent) {
+NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
+    : DialogFrame(tr("New cluster"), {}, parent) {
     draft_.setAddressRange(addressRange);
     setObjectName(u"newCluster"_s);
-    setWindowTitle(tr("New cluster"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(buildHeader());
-    column->addWidget(buildForm());
-    column->addWidget(buildBody(), 1);
-    column->addWidget(buildFooter());
-    connect(&draft_, &LayoutDraft::changed, this, &NewClusterDialog::refresh);
-    connect(name_, &QLineEdit::textChanged, &draft_, &LayoutDraft::setName);
-    connect(storage_, &QSpinBox::valueChanged, &draft_, &LayoutDraft::setStorageGib);
-    connect(folder_, &QLineEdit::textEdited, this, [this] {
-        folderEditedByUser_ = true;
-        refresh();
+    auto* forms = new QHBoxLayout;
+    body().addLayout(forms);
+    forms->setSpacing(24);
+    forms->addWidget(buildIdentity(), 1);
+    forms->addWidget(buildSize());
+    body().addWidget(buildBody(), 1);
+    addButtons();
+    addRule([this] { return draft_.layout().tiered_storage ? remoteStore_->problem() : QString(); });
+    addRule([this] {
+        const std::vector<api::LayoutProblem> problems = api::problems_of(draft_.layout());
+        return problems.empty() ? QString() : qt(problems.front().message);
     });
+    connect(&draft_, &LayoutDraft::changed, this, &NewClusterDialog::refresh);
     refresh();
-    resize(fontMetrics().averageCharWidth() * 168, fontMetrics().height() * 48);
+    resizeInCharacters(168, 48);
     if (parent) resize(size().boundedTo(parent->size() - QSize(24, 24)));
     name_->setFocus();
     name_->selectAll();
 }
 
-QWidget* NewClusterDialog::buildHeader() {
-    auto* head = new QFrame(this);
-    head->setProperty("bar", u"top"_s);
-    auto* title = new QLabel(tr("New cluster"), head);
-    style::styleLabel(title, style::Text::title);
-    presets_ = new QButtonGroup(this);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(24, 12, 24, 12);
-    row->setSpacing(8);
-    row->addWidget(title);
-    row->addStretch(1);
-    const QStringList titles = {tr("Single broker"), tr("Three brokers, one AZ"), tr("High availability"),
-                                tr("High availability × 2")};
-    int id = 0;
-    for (const std::string_view name : api::preset_names()) {
-        auto* button = makeSegmentButton(titles.value(id), presets_, id, head);
-        button->setObjectName(u"preset."_s +
-                              QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));
-        row->addWidget(button);
-        ++id;
-    }
-    row->addStretch(1);
-    auto* asOnMsk = new QPushButton(tr("MSK-style…"), head);
-    asOnMsk->setObjectName(u"asOnMsk"_s);
-    asOnMsk->setAutoDefault(false);
-    asOnMsk->setToolTip(
-        tr("Choose the instance type, version, storage and access control, and see the price"));
-    style::setKind(asOnMsk, "link"_L1);
-    row->addWidget(asOnMsk);
-    connect(asOnMsk, &QPushButton::clicked, this, [this] {
-        reject();
-        emit mskDialogRequested();
+QWidget* NewClusterDialog::buildIdentity() {
+    auto* page = new QWidget(this);
+    identity_ = &addForm(page);
+    name_ = withName(identity_->addLine(tr("Name"), qt(draft_.layout().name)), "name");
+    name_->setMaxLength(100);
+    folder_ = withName(identity_->addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
+    identity_->addRule(name_, [this] { return nameProblem(); });
+    identity_->addRule(folder_, [this] {
+        const QFileInfo existing(nearestExistingFolder(folder()));
+        return existing.isDir() && existing.isWritable()
+                   ? QString()
+                   : tr("This folder cannot be written. Choose another one.");
     });
-    connect(presets_, &QButtonGroup::idClicked, this, [this](int preset) {
-        const std::string_view name = api::preset_names()[static_cast<std::size_t>(preset)];
-        draft_.usePreset(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));
+    connect(name_, &QLineEdit::textChanged, &draft_, &LayoutDraft::setName);
+    connect(folder_, &QLineEdit::textEdited, this, [this] {
+        folderEditedByUser_ = true;
+        refresh();
     });
-    return head;
+    return page;
 }
 
-QWidget* NewClusterDialog::buildForm() {
-    auto* form = new QWidget(this);
-    name_ = new QLineEdit(QString::fromStdString(draft_.layout().name), form);
-    name_->setObjectName(u"name"_s);
-    name_->setMaxLength(100);
-    name_->setMinimumWidth(fontMetrics().averageCharWidth() * 26);
-    nameErrorLabel_ = new QLabel(form);
-    nameErrorLabel_->setObjectName(u"nameProblem"_s);
-    nameErrorLabel_->setWordWrap(true);
-    // Do not let a long error widen the form.
-    nameErrorLabel_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    style::styleLabel(nameErrorLabel_, style::Text::caption, style::Tone::bad);
-    folder_ = new QLineEdit(form);
-    folder_->setObjectName(u"folder"_s);
-    auto* choose = new QPushButton(tr("Choose…"), form);
-    choose->setAutoDefault(false);
-    connect(choose, &QPushButton::clicked, this, &NewClusterDialog::chooseFolder);
-    freeSpaceLabel_ = new QLabel(form);
-    style::styleLabel(freeSpaceLabel_, style::Text::caption);
-
+QWidget* NewClusterDialog::buildSize() {
+    auto* page = new QWidget(this);
+    auto* fields = new FormLayout(page);
+    presets_ = new QButtonGroup(this);
+    const QStringList titles = {tr("Single broker"), tr("Three brokers, one AZ"), tr("High availability"),
+                                tr("High availability × 2")};
+    QWidgetList presets, zones;
+    for (const std::string_view name : api::preset_names())
+        presets << makeSegmentButton(titles.value(presets.size()), u"preset."_s + qt(name), *presets_,
+                                     int(presets.size()));
+    fields->add(tr("Preset"), presets.front(), presets.mid(1));
+    connect(presets_, &QButtonGroup::idClicked, this, [this](int preset) {
+        draft_.usePreset(qt(api::preset_names()[static_cast<std::size_t>(preset)]));
+    });
     azCountButtons_ = new QButtonGroup(this);
-    auto* zones = new QHBoxLayout;
-    zones->setSpacing(4);
     for (int n = 1; n <= 3; ++n) {
-        auto* button = makeSegmentButton(QString::number(n), azCountButtons_, n, form);
-        button->setObjectName(u"azs%1"_s.arg(n));
-        button->setAccessibleName(tr("%n availability zone(s)", nullptr, n));
-        zones->addWidget(button);
+        zones << makeSegmentButton(QString::number(n), u"azs%1"_s.arg(n), *azCountButtons_, n);
+        zones.back()->setAccessibleName(tr("%n availability zone(s)", nullptr, n));
     }
     connect(azCountButtons_, &QButtonGroup::idClicked, &draft_, &LayoutDraft::setAzCount);
-    storage_ = new QSpinBox(form);
-    storage_->setObjectName(u"storage"_s);
+    storage_ = withName(new QSpinBox, "storage");
+    storage_->setAccessibleName(tr("Storage per broker"));
     storage_->setRange(1, 16384);
     storage_->setSuffix(tr(" GiB"));
     storage_->setValue(draft_.storageGib());
-    storage_->setMinimumWidth(fontMetrics().averageCharWidth() * 16);
     storage_->setToolTip(tr("The size of each broker's volume. No disk space is reserved."));
-
-    auto* grid = new QGridLayout(form);
-    grid->setContentsMargins(24, 12, 24, 0);
-    grid->setHorizontalSpacing(16);
-    grid->setVerticalSpacing(4);
-    grid->addWidget(caption(tr("Name"), name_, form), 0, 0);
-    grid->addWidget(name_, 1, 0);
-    grid->addWidget(nameErrorLabel_, 2, 0);
-    grid->addWidget(caption(tr("Data folder"), folder_, form), 0, 1);
-    auto* place = new QHBoxLayout;
-    place->setSpacing(8);
-    place->addWidget(folder_, 1);
-    place->addWidget(choose);
-    grid->addLayout(place, 1, 1);
-    grid->addWidget(freeSpaceLabel_, 2, 1, Qt::AlignTop);
-    grid->addWidget(caption(tr("Availability zones"), azCountButtons_->button(1), form), 0, 2);
-    grid->addLayout(zones, 1, 2);
-    grid->addWidget(caption(tr("Storage per broker"), storage_, form), 0, 3);
-    grid->addWidget(storage_, 1, 3);
-    grid->setColumnStretch(1, 1);
-    return form;
+    connect(storage_, &QSpinBox::valueChanged, &draft_, &LayoutDraft::setStorageGib);
+    auto* storageLabel = new QLabel(storage_->accessibleName());
+    storageLabel->setIndent(16);
+    fields->add(tr("Zones"), zones.front(), zones.mid(1) << storageLabel << storage_);
+    return page;
 }
 
 QLayout* NewClusterDialog::buildOptions() {
@@ -236,6 +164,7 @@ QWidget* NewClusterDialog::buildRemoteStore() {
         const bool isOn = tieredCheckBox_->isChecked();
         card->setVisible(isOn);
         draft_.setTieredStorage(isOn ? std::optional(remoteStore_->config()) : std::nullopt);
+        refresh();
     };
     connect(tieredCheckBox_, &QCheckBox::toggled, this, apply);
     connect(remoteStore_, &RemoteStoreFields::changed, this, apply);
@@ -244,7 +173,6 @@ QWidget* NewClusterDialog::buildRemoteStore() {
 
 QWidget* NewClusterDialog::buildBody() {
     auto* content = new QWidget;
-    content->setProperty("ground", u"none"_s);
     canvas_ = new DraftCanvas(draft_, content);
     faultTolerance_ = new FaultToleranceCard(content);
     clients_ = new ClientsCard(content);
@@ -257,57 +185,25 @@ QWidget* NewClusterDialog::buildBody() {
     side->addWidget(clients_);
     side->addStretch(1);
     auto* row = new QHBoxLayout(content);
-    row->setContentsMargins(24, 6, 24, 12);
+    row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(12);
     row->addLayout(main, 5);
     row->addLayout(side, 3);
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    return scroll;
+    return makeScrollArea(content, this);
 }
 
-QWidget* NewClusterDialog::buildFooter() {
-    auto* foot = new QFrame(this);
-    foot->setProperty("bar", u"bottom"_s);
-    summary_ = new QLabel(foot);
-    summary_->setObjectName(u"summary"_s);
-    detail_ = new QLabel(foot);
-    detail_->setObjectName(u"detail"_s);
-    detail_->setWordWrap(true);
-    style::styleLabel(summary_, style::Text::title);
-    style::setTone(detail_, style::Tone::muted);
-    undoButton_ = new QPushButton(foot);
-    undoButton_->setObjectName(u"undo"_s);
+void NewClusterDialog::addButtons() {
+    const auto switchToMsk = [this] {
+        reject();
+        emit mskDialogRequested();
+    };
+    addButton(tr("MSK-style…"), "asOnMsk", switchToMsk, QDialogButtonBox::ResetRole)
+        ->setToolTip(tr("Choose the instance type, version, storage and access control, and see the price"));
+    undoButton_ = addButton({}, "undo", [this] { draft_.undo(); }, QDialogButtonBox::ResetRole);
     undoButton_->setShortcut(QKeySequence::Undo);
     style::setKind(undoButton_, "link"_L1);
-    auto* cancel = new QPushButton(tr("Cancel"), foot);
-    createButton_ = new QPushButton(tr("Create"), foot);
-    createButton_->setObjectName(u"create"_s);
-    createAndStartButton_ = new QPushButton(tr("Create and start"), foot);
-    createAndStartButton_->setObjectName(u"createAndStart"_s);
-    style::setKind(createAndStartButton_, "primary"_L1);
-    // In a field, Enter creates and starts the cluster. On a button, it activates that button.
-    createAndStartButton_->setDefault(true);
-    auto* words = new QVBoxLayout;
-    words->setSpacing(4);
-    words->addWidget(summary_);
-    words->addWidget(detail_);
-    auto* row = new QHBoxLayout(foot);
-    row->setContentsMargins(24, 14, 24, 16);
-    row->setSpacing(10);
-    row->addLayout(words, 1);
-    row->addWidget(undoButton_);
-    row->addWidget(cancel);
-    row->addWidget(createButton_);
-    row->addWidget(createAndStartButton_);
-    connect(undoButton_, &QPushButton::clicked, &draft_, &LayoutDraft::undo);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(createButton_, &QPushButton::clicked, this, [this] { emit createRequested(false); });
-    connect(createAndStartButton_, &QPushButton::clicked, this, [this] { emit createRequested(true); });
-    return foot;
+    createButton_ = addButton(tr("Create"), "create", [this] { emit createRequested(false); });
+    withName(setSubmit(tr("Create and start"), [this] { emit createRequested(true); }), "createAndStart");
 }
 
 QString NewClusterDialog::folder() const {
@@ -319,49 +215,22 @@ QString NewClusterDialog::dataDir() const {
 }
 
 QString NewClusterDialog::document() const {
-    return folder() + u'/' + QString::fromStdString(draft_.layout().name) + u".riparium"_s;
+    return folder() + u'/' + qt(draft_.layout().name) + u".riparium"_s;
 }
 
-void NewClusterDialog::chooseFolder() {
-    auto* dialog = new QFileDialog(this, tr("Data folder"), nearestExistingFolder(folder()));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
-    dialog->setOption(QFileDialog::ShowDirsOnly);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        folderEditedByUser_ = true;
-        folder_->setText(path);
-        refresh();
-    });
-    dialog->open();
-}
-
-QString NewClusterDialog::nameProblem(const std::vector<api::LayoutProblem>& problems) const {
-    for (const api::LayoutProblem& problem : problems)
-        if (problem.path == "name") return QString::fromStdString(problem.message);
+QString NewClusterDialog::nameProblem() const {
+    for (const api::LayoutProblem& problem : api::problems_of(draft_.layout()))
+        if (problem.path == "name") return qt(problem.message);
     if (QFileInfo::exists(document()))
         return tr("This cluster already exists. Choose another name, or open it.");
     return {};
 }
 
-void NewClusterDialog::refreshFolder() {
-    if (!folderEditedByUser_) folder_->setText(defaultFolder(QString::fromStdString(draft_.layout().name)));
-    const QString at = nearestExistingFolder(folder());
-    const QStorageInfo disk(at);
-    const bool writable = QFileInfo(at).isWritable() && QFileInfo(at).isDir();
-    freeSpaceLabel_->setText(!writable ? tr("not writable: choose another folder")
-                                       : tr("%1 free").arg(format::bytes(disk.bytesAvailable())));
-    style::setTone(freeSpaceLabel_, writable ? style::Tone::muted : style::Tone::bad);
-    style::setStyleProperty(folder_, "invalid", !writable);
-}
-
 void NewClusterDialog::refresh() {
     const api::ClusterLayout& layout = draft_.layout();
-    const std::vector<api::LayoutProblem> problems = api::problems_of(layout);
-    refreshFolder();
-    const QString name = nameProblem(problems);
-    nameErrorLabel_->setText(name);
-    style::setStyleProperty(name_, "invalid", !name.isEmpty());
-
+    if (!folderEditedByUser_) folder_->setText(u"~/Riparium/"_s + qt(layout.name));
+    const QStorageInfo disk(nearestExistingFolder(folder()));
+    identity_->setHint(folder_, tr("%1 free").arg(format::bytes(disk.bytesAvailable())));
     presets_->setExclusive(false);
     const QString preset = u"preset."_s + draft_.preset();
     for (QAbstractButton* button : presets_->buttons()) button->setChecked(button->objectName() == preset);
@@ -369,38 +238,21 @@ void NewClusterDialog::refresh() {
     azCountButtons_->button(static_cast<int>(layout.azs.size()))->setChecked(true);
     storage_->setValue(draft_.storageGib());
     requireTlsCheckBox_->setChecked(!layout.listeners.plaintext);
-    canvas_->setProblems(problems);
+    canvas_->setProblems(api::problems_of(layout));
     faultTolerance_->setClusterLayout(layout);
     clients_->setSecure(!layout.listeners.plaintext);
     clients_->setBootstrap(draft_.bootstrap());
 
     const auto brokers = static_cast<int>(layout.broker_count());
-    summary_->setText(tr("%1, %2, %3 × %4 GiB")
-                          .arg(tr("%n AZ(s)", nullptr, static_cast<int>(layout.azs.size())),
-                               tr("%n broker(s)", nullptr, brokers))
-                          .arg(brokers)
-                          .arg(draft_.storageGib()));
-    const bool folderBad = folder_->property("invalid").toBool();
-    QString why = name;
-    if (why.isEmpty() && layout.tiered_storage) why = remoteStore_->problem();
-    if (why.isEmpty() && !problems.empty()) why = QString::fromStdString(problems.front().message);
-    if (why.isEmpty() && folderBad) why = tr("The data folder cannot be written: choose another one.");
-    const bool showInFooter =
-        !why.isEmpty() && name.isEmpty(); // A name error is shown beside the name instead.
-    detail_->setText(showInFooter ? why
-                                  : tr("Data is stored in Kafka's log format in %1.").arg(folder_->text()));
-    style::setTone(detail_, showInFooter ? style::Tone::bad : style::Tone::muted);
-    for (QPushButton* button : {createButton_, createAndStartButton_}) {
-        button->setEnabled(why.isEmpty());
-        button->setToolTip(why);
-    }
+    faultTolerance_->setSubtitle(tr("%1, %2, %3 × %4 GiB")
+                                     .arg(tr("%n AZ(s)", nullptr, static_cast<int>(layout.azs.size())),
+                                          tr("%n broker(s)", nullptr, brokers))
+                                     .arg(brokers)
+                                     .arg(draft_.storageGib()));
+    validate();
+    enableUnless(createButton_, submitButton()->toolTip());
     undoButton_->setVisible(draft_.canUndo());
     undoButton_->setText(tr("Undo: %1").arg(draft_.lastStep()));
-}
-
-void NewClusterDialog::showError(const QString& message) {
-    detail_->setText(message);
-    style::setTone(detail_, style::Tone::bad);
 }
 
 } // namespace ui
