@@ -1,4 +1,4 @@
-// Column widths: user changes persist, and name columns take the spare space.
+// Column widths: they follow the content, and the user's changes persist.
 
 #include "support/test_program.h"
 #include "support/window_fixture.h"
@@ -8,6 +8,7 @@
 #include <QApplication>
 #include <QHeaderView>
 #include <QMouseEvent>
+#include <QStyledItemDelegate>
 
 using namespace Qt::StringLiterals;
 
@@ -20,10 +21,15 @@ struct TablePage : QWidget {
 
     explicit TablePage(const QString& name = u"orders"_s) {
         model.set({{name, {{name, {}, {}}, {u"12"_s, 12, {}}, {u"3 B"_s, 3, {}}}}});
-        table->setUp(&model, {-80, 160, 160}, true);
-        table->fitTexts();
+        table->setUp(&model, true);
         table->resize(460, 200);
         show();
+    }
+    void setRow(const QString& name, const QString& records, const QString& size) {
+        model.set({{u"row"_s, {{name}, {records}, {size}}}});
+    }
+    bool isCut(int column) const {
+        return table->columnWidth(column) < table->sizeHintForIndex(model.index(0, column)).width();
     }
     /// Resizes a column by dragging its header divider.
     void drag(int column, int by) {
@@ -51,12 +57,13 @@ private slots:
         int width = 0;
         {
             TablePage page;
+            const int before = page.table->columnWidth(1);
             page.drag(1, -60);
+            QCOMPARE(page.table->columnWidth(1), before - 60);
             width = page.table->columnWidth(1);
         }
         TablePage again;
         QCOMPARE(again.table->columnWidth(1), width);
-        QVERIFY(width < 120);
     }
     void sorting_is_kept() {
         support::WindowFixture settings;
@@ -83,6 +90,44 @@ private slots:
         const int kept = much.table->columnWidth(1);
         much.table->resize(440, 200);
         QCOMPARE(much.table->columnWidth(1), kept);
+    }
+    void the_longest_text_is_cut_first_and_a_number_never() {
+        support::WindowFixture settings;
+        TablePage page;
+        page.setRow(u"payments.settlement"_s, u"9223372036854775807"_s, QString(5000, u'x'));
+        QTRY_VERIFY(!page.isCut(0) && !page.isCut(1));
+        QCOMPARE(page.table->horizontalHeader()->length(), page.table->viewport()->width());
+    }
+    void a_number_that_gets_shorter_moves_no_column() {
+        support::WindowFixture settings;
+        TablePage page;
+        page.table->setStretchColumn(0);
+        page.table->resize(470, 200);
+        const int narrow = page.table->columnWidth(1);
+        page.setRow(u"orders"_s, u"1000000000000000"_s, u"3 B"_s);
+        QTRY_VERIFY(page.table->columnWidth(1) > narrow);
+        const int wide = page.table->columnWidth(1), last = page.table->columnWidth(2);
+        page.setRow(u"orders"_s, u"1"_s, u"3 000 000 000 B"_s);
+        QTRY_VERIFY(page.table->columnWidth(2) > last);
+        QCOMPARE(page.table->columnWidth(1), wide);
+    }
+    void only_the_rows_on_screen_are_measured() {
+        struct Counting : QStyledItemDelegate {
+            mutable int measured = 0;
+            QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
+                ++measured;
+                return {50, 20};
+            }
+        } delegate;
+        support::WindowFixture settings;
+        TablePage page;
+        page.model.set({});
+        page.table->setItemDelegateForColumn(0, &delegate);
+        std::vector<ui::Line> lines;
+        for (int row = 0; row < 10'000; ++row)
+            lines.push_back({QString::number(row), {{u"name"_s}, ui::countCell(row), {}}});
+        page.model.set(std::move(lines));
+        QVERIFY(delegate.measured > 0 && delegate.measured < 100);
     }
 };
 
