@@ -1,12 +1,7 @@
 #include "ui/features/groups/consumers_tab.h"
 
 #include "api/analysis/progress.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/groups/group_page_text.h"
-#include "ui/features/groups/group_poller.h"
 
 #include <algorithm>
 #include <set>
@@ -40,32 +35,31 @@ TopicConsumption consumptionOf(const api::Group& group, const std::string& topic
 
 ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidget* parent)
     : QWidget(parent), cluster_(cluster), topic_(topic.toStdString()),
-      poller_(new GroupPoller(cluster, *this)),
+      poller_(new Poller(cluster, *this, [] { return api::DescribeGroups{}; })),
       list_(new TableCard(
           u"topic-consumers"_s, tr("Consumer groups"),
           {{tr("Group")}, {tr("State")}, {tr("Members"), true}, {tr("Partitions"), true}, {tr("Lag"), true}},
-          {-200, 110, 90, 90, 110}, this)),
+          this)),
       openButton_(makeButton(tr("Open group"), "openGroup", this, [this] { openGroup(); })) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
+    QVBoxLayout* column = beginTab(this);
     column->addWidget(list_, 1);
     column->addLayout(lineOf({}, {openButton_}));
     connect(&list_->table(), &DataTable::rowActivated, this, &ConsumersTab::openGroup);
     connect(list_, &TableCard::selectionChanged, this, &ConsumersTab::refresh);
-    connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"cluster.connect"_s); });
-    connect(poller_, &GroupPoller::changed, this, &ConsumersTab::refresh);
-    poller_->startPolling({});
+    poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
+    refresh();
 }
 
 void ConsumersTab::refresh() {
     std::vector<Line> lines;
-    for (const api::Group& group : poller_->groups()) {
+    for (const api::Group& group : groups_) {
         const TopicConsumption it = consumptionOf(group, topic_);
         if (it.partitions.empty()) continue;
         lines.push_back(
             {qt(group.id),
              {{qt(group.id)},
-              {groupStateText(group.state), {}, groupStateHelp(group.state)},
+              pillCell(groupStateText(group.state), groupStateColors(group.state),
+                       groupStateHelp(group.state)),
               countCell(it.members, tr("Members that are assigned partitions of this topic")),
               countCell(std::ssize(it.partitions), tr("Partitions with a member or a committed offset")),
               countCell(api::lag_of(cluster_.bridge().rows(), group.offsets, topic_),
@@ -78,16 +72,13 @@ void ConsumersTab::refresh() {
 
 void ConsumersTab::showEmptyState() {
     EmptyState& empty = list_->empty();
-    if (const QString reason = consumeDisabledReason(cluster_); !reason.isEmpty())
-        empty.set(u"groups"_s, tr("No groups to show"), reason, {});
-    else if (!poller_->failure().isEmpty())
-        empty.set(u"warning"_s, tr("Could not list consumer groups"), poller_->failure(), {});
-    else if (!poller_->hasResponse())
-        empty.set(u"groups"_s, tr("Loading…"), {}, {});
-    else
-        empty.set(u"groups"_s, tr("No consumer group reads this topic"),
-                  tr("A group appears here when it is assigned a partition or commits an offset."),
-                  tr("Client configuration…"));
+    if (showUnavailable(empty, cluster_, u"groups"_s, tr("No groups to show"),
+                        consumeDisabledReason(cluster_)))
+        return;
+    if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
+    empty.offer(u"groups"_s, tr("No consumer group reads this topic"),
+                tr("A group appears here when it is assigned a partition or commits an offset."),
+                tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
 }
 
 void ConsumersTab::openGroup() {

@@ -2,16 +2,9 @@
 // The Consumers tab of a topic: the consumer groups that are assigned its partitions or have committed
 // offsets in it. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
-
-#include <QWidget>
-
-class QPushButton;
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
-
-class GroupPoller;
-class TableCard;
 
 class ConsumersTab : public QWidget {
     Q_OBJECT
@@ -25,7 +18,8 @@ private:
 
     ClusterContext& cluster_;
     const std::string topic_;
-    GroupPoller* poller_;
+    Poller* poller_;
+    std::vector<api::Group> groups_;
     TableCard* list_;
     QPushButton* openButton_;
 };

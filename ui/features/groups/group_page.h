@@ -3,16 +3,12 @@
 // delete the group. UI thread.
 
 #include "ui/core/panes/page.h"
-#include "ui/features/groups/group_poller.h"
+#include "ui/core/panes/page_parts.h"
 
-class QPushButton;
 class QStackedWidget;
-class QTabWidget;
 
 namespace ui {
 
-class ElidedLabel;
-class EmptyState;
 class GroupPartitionsTab;
 class RebalancesTab;
 
@@ -27,7 +23,6 @@ public:
 private:
     enum Tab { readingTab, rebalancesTab };
 
-    void buildHead();
     void refresh();
     void showFacts();
     void refreshActions(const api::Group* group);
@@ -39,9 +34,11 @@ private:
     const api::Group* group() const;
 
     ClusterContext& cluster_;
-    GroupPoller* groupPoller_;
+    Poller* poller_;
+    std::vector<api::Group> groups_;
     QString name_;
-    ElidedLabel* title_ = nullptr;
+    QLabel* title_ = nullptr;
+    StatusPill* state_ = nullptr;
     ElidedLabel* summaryLabel_ = nullptr;
     QPushButton* resetButton_ = nullptr;
     QPushButton* deleteButton_ = nullptr;

@@ -25,6 +25,11 @@ QString groupStateText(const std::string& state) {
     return moves ? GroupPageText::tr("Rebalancing") : qt(state);
 }
 
+const style::StateColors& groupStateColors(const std::string& state) {
+    if (state == "Stable") return style::colors().ok;
+    return state == "Empty" || state == "Dead" ? style::colors().neutral : style::colors().info;
+}
+
 QString groupStateHelp(const std::string& state) {
     if (state == "Stable") return GroupPageText::tr("All members have their assignments and are consuming.");
     if (state == "Empty")

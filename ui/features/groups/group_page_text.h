@@ -2,6 +2,7 @@
 // Shared helpers for a consumer group's state text and offsets. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/style/colors.h"
 
 #include <QString>
 
@@ -9,6 +10,7 @@ namespace ui {
 
 /// "Rebalancing" for what Kafka calls PreparingRebalance.
 QString groupStateText(const std::string& state);
+const style::StateColors& groupStateColors(const std::string& state);
 /// A one-sentence explanation of the state.
 QString groupStateHelp(const std::string& state);
 

@@ -3,14 +3,8 @@
 #include "api/analysis/group_outcome.h"
 #include "api/analysis/progress.h"
 #include "ui/core/models/group_text.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
 #include "ui/features/groups/group_page_text.h"
 
-#include <QDateTime>
-#include <QHeaderView>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <map>
 
@@ -32,42 +26,30 @@ QString nameOf(const api::Group& group, const api::GroupMember& member) {
 } // namespace
 
 GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
-    : QWidget(parent), cluster_(cluster),
-      members_({{tr("Client")}, {tr("Host")}, {tr("AZ")}, {tr("Assignment")}}),
-      partitions_({{tr("Topic")},
-                   {tr("Partition"), true},
-                   {tr("Committed"), true},
-                   {tr("End"), true},
-                   {tr("Lag"), true},
-                   {tr("Time lag"), true},
-                   {tr("Member")}}) {
-    sortProxy_.setSourceModel(&partitions_);
-    sortProxy_.setSortRole(LinesModel::sortRole);
-    membersCard_ = new Card(tr("Members"), this);
-    auto* members = new DataTable(u"group-members"_s, membersCard_);
-    members->setAccessibleName(tr("Members"));
-    members->setUp(&members_, {180, 110, 60, -200}, false);
-    membersCard_->body()->addWidget(members);
-    auto* card = new Card(tr("Partitions"), this);
-    table_ = new DataTable(u"group-partitions"_s, card);
-    table_->setAccessibleName(tr("Partitions"));
-    table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&sortProxy_, {-110, 74, 90, 90, 70, 100, 170}, true);
-    table_->setTextElideMode(Qt::ElideMiddle);
-    connect(table_, &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
-    card->body()->addWidget(table_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->setSpacing(10);
-    column->addWidget(membersCard_, 2);
-    column->addWidget(card, 3);
+    : QWidget(parent), cluster_(cluster) {
+    members_ = new TableCard(u"group-members"_s, tr("Members"),
+                             {{tr("Client")}, {tr("Host")}, {tr("AZ")}, {tr("Assignment")}}, this);
+    partitions_ = new TableCard(u"group-partitions"_s, tr("Partitions"),
+                                {{tr("Topic")},
+                                 {tr("Partition"), true},
+                                 {tr("Committed"), true},
+                                 {tr("End"), true},
+                                 {tr("Lag"), true},
+                                 {tr("Time lag"), true},
+                                 {tr("Member")}},
+                                this);
+    for (TableCard* card : {members_, partitions_}) card->showTitle();
+    partitions_->empty().offer(u"partition"_s, tr("No assignments or committed offsets"));
+    partitions_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
+    partitions_->table().setTextElideMode(Qt::ElideMiddle);
+    connect(&partitions_->table(), &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
+    beginTab(this)->addWidget(makeSplitter(Qt::Vertical, members_, 2, partitions_, 3));
 }
 
 void GroupPartitionsTab::setGroup(const api::Group& group) {
     if (group.id != group_.id) {
         nextRecords_.clear();
-        table_->clearSelection();
+        partitions_->table().clearSelection();
     }
     group_ = group;
     showMembers(group);
@@ -99,13 +81,13 @@ void GroupPartitionsTab::showMembers(const api::Group& group) {
                           {all, {}, all}}});
     }
     std::sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.key < b.key; });
-    members_.set(std::move(lines));
-    membersCard_->setVisible(!group.members.empty());
+    members_->set(std::move(lines));
+    members_->setVisible(!group.members.empty());
 }
 
 QStringList GroupPartitionsTab::selectedPartitions() const {
     QStringList keys;
-    for (const QModelIndex& row : table_->selectionModel()->selectedRows())
+    for (const QModelIndex& row : partitions_->table().selectionModel()->selectedRows())
         keys << row.data(LinesModel::keyRole).toString();
     return keys;
 }
@@ -139,7 +121,7 @@ void GroupPartitionsTab::showPartitions() {
                            {},
                            place.member ? qt(place.member->id) : QString()}}});
     }
-    partitions_.set(std::move(lines));
+    partitions_->set(std::move(lines));
 }
 
 // ---- lag in time

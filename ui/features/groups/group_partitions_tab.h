@@ -2,16 +2,9 @@
 // The Partitions tab of a consumer group: member assignments, and the lag of each partition in records and in
 // time. UI thread.
 
-#include "ui/core/models/lines_model.h"
-#include "ui/core/panes/cluster_context.h"
-
-#include <QSortFilterProxyModel>
-#include <QWidget>
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
-
-class Card;
-class DataTable;
 
 class GroupPartitionsTab : public QWidget {
     Q_OBJECT
@@ -45,11 +38,8 @@ private:
     api::Group group_;
     std::map<api::PartitionKey, NextRecord> nextRecords_;
     bool requestInFlight_ = false;
-    LinesModel members_;
-    LinesModel partitions_;
-    QSortFilterProxyModel sortProxy_;
-    DataTable* table_ = nullptr;
-    Card* membersCard_ = nullptr;
+    TableCard* partitions_ = nullptr;
+    TableCard* members_ = nullptr;
 };
 
 } // namespace ui

@@ -2,19 +2,10 @@
 // The rebalance history of one consumer group since the window was opened, with the reason and pause of each
 // rebalance and a diagram of the selected one. UI thread.
 
-#include "ui/core/models/lines_model.h"
-#include "ui/core/panes/cluster_context.h"
-
-#include <QWidget>
-
-class QLabel;
-class QScrollArea;
-class QStackedWidget;
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
 
-class DataTable;
-class EmptyState;
 class RebalanceDiagram;
 
 class RebalancesTab : public QWidget {
@@ -23,7 +14,7 @@ public:
     explicit RebalancesTab(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void setGroup(const QString& group);
-    int count() const { return model_.rowCount(); }
+    int count() const { return list_->count(); }
 
 signals:
     void countChanged();
@@ -31,21 +22,17 @@ signals:
     void eventReceived();
 
 private:
-    QWidget* buildDiagram();
     void onEventsAppended(int eventCount);
     void refresh();
     void showCurrent();
 
     ClusterContext& cluster_;
     std::string group_;
-    LinesModel model_; ///< Newest first. The row key is the event's number in History.
-    DataTable* table_ = nullptr;
-    QLabel* title_ = nullptr;
+    TableCard* list_ = nullptr; ///< Newest first. The row key is the event's number in History.
+    DetailPane* detail_ = nullptr;
     QLabel* details_ = nullptr;
     RebalanceDiagram* diagram_ = nullptr;
     QScrollArea* scroll_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
-    EmptyState* emptyState_ = nullptr;
 };
 
 } // namespace ui

@@ -16,6 +16,7 @@ class TrendDelegate : public CellDelegate {
     Q_OBJECT
 public:
     TrendDelegate(const GroupLags& lags, QObject* parent) : CellDelegate(parent), lags_(lags) {}
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {110, 0}; }
 
 protected:
     void paintContent(QPainter& painter, const QStyleOptionViewItem& option,

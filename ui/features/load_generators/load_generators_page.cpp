@@ -1,29 +1,13 @@
 #include "ui/features/load_generators/load_generators_page.h"
 
 #include "api/analysis/progress.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/load_generators/load_generator_text.h"
 #include "ui/features/load_generators/rate_trace.h"
 #include "ui/features/load_generators/sample.h"
 
-#include <QDateTime>
-#include <QHeaderView>
-#include <QLabel>
-#include <QMenu>
-#include <QPushButton>
-#include <QStackedWidget>
-#include <QVBoxLayout>
 #include <cmath>
 
 namespace ui {
@@ -31,25 +15,15 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
-    : Page(parent), cluster_(cluster), model_({{tr("Name")},
-                                               {tr("Workload")},
-                                               {tr("State")},
-                                               {tr("Records/s"), true},
-                                               {tr("p99"), true},
-                                               {tr("Lag"), true},
-                                               {tr("Redelivered"), true},
-                                               {tr("Duplicated"), true},
-                                               {tr("Failed, lost"), true}}),
-      errors_({{tr("Client error")}, {tr("Count"), true}, {tr("Last"), true}}) {
-    sorted_.setSourceModel(&model_);
-    sorted_.setSortRole(LinesModel::sortRole);
-    sorted_.setSortCaseSensitivity(Qt::CaseInsensitive);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    buildHead();
+    : Page(parent), cluster_(cluster) {
+    consumeButton_ = makeButton(tr("Start consumers…"), "startConsumers", this,
+                                [this] { cluster_.run(u"application.consume"_s); });
+    produceButton_ = makePrimaryButton(tr("Start a producer…"), "startProducer", this,
+                                       [this] { cluster_.run(u"application.produce"_s); });
     buildTable();
     buildDetail();
+    beginPage(this, tr("Load generators"), {summary_ = makeSummary(this)}, {consumeButton_, produceButton_})
+        ->addWidget(makeSplitter(Qt::Vertical, list_, 2, detail_, 3), 1);
     connect(&cluster_.bridge(), &SessionBridge::applicationsChanged, this, &LoadGeneratorsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &LoadGeneratorsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::reset, this, &LoadGeneratorsPage::refresh);
@@ -59,73 +33,49 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
     refresh();
 }
 
-void LoadGeneratorsPage::buildHead() {
-    summary_ = new ElidedLabel(this);
-    style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    consumeButton_ = new QPushButton(tr("Start consumers…"), this);
-    connect(consumeButton_, &QPushButton::clicked, this, [this] { cluster_.run(u"application.consume"_s); });
-    produceButton_ = new QPushButton(tr("Start a producer…"), this);
-    style::setKind(produceButton_, "primary"_L1);
-    connect(produceButton_, &QPushButton::clicked, this, [this] { cluster_.run(u"application.produce"_s); });
-    static_cast<QVBoxLayout*>(layout())->addLayout(
-        pageHeader(this, tr("Load generators"), {summary_}, {consumeButton_, produceButton_}));
-}
-
 void LoadGeneratorsPage::buildTable() {
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    stack_ = new QStackedWidget(card);
-    table_ = new DataTable(u"applications"_s, stack_);
-    table_->setAccessibleName(tr("Load generators"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->setContextMenuPolicy(Qt::CustomContextMenu);
-    table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    table_->setUp(&sorted_, {116, -110, 66, 72, 60, 52, 52, 52, 90}, true);
-    table_->fitTexts();
-    table_->setTextElideMode(Qt::ElideMiddle);
-    connect(table_, &DataTable::customContextMenuRequested, this, &LoadGeneratorsPage::showMenu);
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
+    list_ = new TableCard(u"applications"_s, tr("Load generators"),
+                          {{tr("Name")},
+                           {tr("Workload")},
+                           {tr("State")},
+                           {tr("Records/s"), true},
+                           {tr("p99"), true},
+                           {tr("Lag"), true},
+                           {tr("Redelivered"), true},
+                           {tr("Duplicated"), true},
+                           {tr("Failed, lost"), true}},
+                          this);
+    list_->table().setTextElideMode(Qt::ElideMiddle);
+    connect(list_->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
             &LoadGeneratorsPage::refreshDetail);
-    empty_ = new EmptyState(stack_);
-    connect(empty_, &EmptyState::triggered, this,
-            [this] { cluster_.run(cluster_.isRunning() ? u"application.produce"_s : u"cluster.start"_s); });
-    connect(empty_, &EmptyState::secondTriggered, this, [this] { cluster_.run(u"application.sample"_s); });
-    stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    card->body()->addWidget(stack_);
-    static_cast<QVBoxLayout*>(layout())->addWidget(card, 2);
+    setContextMenu(&list_->table(), [this](QMenu& menu) {
+        if (const api::LoadGeneratorRow* row = current())
+            fillMenu(menu, cluster_, loadGeneratorActions(cluster_, *row), window());
+    });
 }
 
 void LoadGeneratorsPage::buildDetail() {
-    detail_ = new Card(u" "_s, this);
+    detail_ = new DetailPane(this);
     for (QPushButton*& button : actionButtons_) {
         button = new QPushButton(detail_);
-        detail_->header()->addWidget(button);
+        detail_->addActions({button});
         connect(button, &QPushButton::clicked, this, [this, button] { runAction(button->objectName()); });
     }
-    countersLabel_ = new ElidedLabel(detail_);
-    rateChart_ = new RateTrace(cluster_.bridge(), detail_);
-    noErrorsLabel_ = new QLabel(tr("No client errors."), detail_);
-    style::styleLabel(noErrorsLabel_, style::Text::body, style::Tone::muted);
-    errorTable_ = new DataTable(u"application-troubles"_s, detail_);
-    errorTable_->setAccessibleName(tr("Client errors"));
-    errorTable_->setUp(&errors_, {-260, 70, 110}, false);
-    detail_->body()->addWidget(countersLabel_);
-    detail_->body()->addWidget(rateChart_);
-    detail_->body()->addWidget(noErrorsLabel_, 1, Qt::AlignTop);
-    detail_->body()->addWidget(errorTable_, 1);
-    static_cast<QVBoxLayout*>(layout())->addWidget(detail_, 3);
+    errors_ = new TableCard(u"application-troubles"_s, tr("Client errors"),
+                            {{tr("Client error")}, {tr("Count"), true}, {tr("Last"), true}}, this);
+    errors_->empty().offer(u"check"_s, {}, tr("No client errors."));
+    errors_->empty().setCompact();
+    detail_->body()->addWidget(countersLabel_ = new ElidedLabel(detail_));
+    detail_->body()->addWidget(rateChart_ = new RateTrace(cluster_.bridge(), detail_));
+    detail_->body()->addWidget(errors_, 1);
 }
 
 void LoadGeneratorsPage::open(const QStringList& path) {
-    if (path.isEmpty()) return;
-    for (int row = 0; row < sorted_.rowCount(); ++row)
-        if (sorted_.index(row, 0).data(LinesModel::keyRole).toString() == path.front())
-            table_->setCurrentIndex(sorted_.index(row, 0));
+    if (!path.isEmpty()) list_->select(path.front());
 }
 
 const api::LoadGeneratorRow* LoadGeneratorsPage::current() const {
-    const int id = table_->currentIndex().data(LinesModel::keyRole).toInt();
+    const int id = list_->table().currentIndex().data(LinesModel::keyRole).toInt();
     const auto found = cluster_.bridge().applications().find({id});
     return found == cluster_.bridge().applications().end() ? nullptr : &found->second;
 }
@@ -142,7 +92,6 @@ void LoadGeneratorsPage::refresh() {
         const QString latency =
             writes ? tr("Time from sending a record to its acknowledgement, over the last 10 s")
                    : tr("Time from a record's timestamp until it is consumed, over the last 10 s");
-        const bool isStuck = api::is_stuck(cluster_.bridge().rows(), row);
         const auto ofConsumer = [writes](qint64 value) {
             return writes ? std::nullopt : std::optional(value);
         };
@@ -150,7 +99,9 @@ void LoadGeneratorsPage::refresh() {
             {QString::number(key.id),
              {{qt(row.name), {}, {}},
               {generatorWorkloadText(row), {}, generatorSettingsText(row)},
-              {isStuck ? tr("no response") : displayName(row.state), {}, {}},
+              api::is_stuck(cluster_.bridge().rows(), row)
+                  ? pillCell(tr("no response"), style::colors().warning)
+                  : pillCell(displayName(row.state), stateColors(row.state)),
               {format::number(std::llround(row.rate)), row.rate, {}},
               time(row.p99_us, latency),
               countCell(api::lag_of(cluster_.bridge().rows(), row),
@@ -162,8 +113,8 @@ void LoadGeneratorsPage::refresh() {
                         writes ? tr("Records that were not acknowledged in time")
                                : tr("Acknowledged records that the group never received"))}});
     }
-    model_.set(std::move(lines));
-    const int all = model_.rowCount();
+    list_->set(std::move(lines));
+    const int all = list_->count();
     const QString rates =
         tr("%1 written · %2 read").arg(format::recordRate(written), format::recordRate(read));
     summary_->setText(all == 0 ? QString() : rates);
@@ -171,23 +122,22 @@ void LoadGeneratorsPage::refresh() {
     // These consumers join a group and commit offsets, which a read-only cluster does not allow.
     enableUnless(consumeButton_,
                  cluster_.isReadOnly() ? produceDisabledReason(cluster_) : consumeDisabledReason(cluster_));
-    stack_->setCurrentWidget(all > 0 ? static_cast<QWidget*>(table_) : empty_);
     if (all == 0) showEmptyState();
-    if (all > 0 && !table_->currentIndex().isValid()) table_->setCurrentIndex(sorted_.index(0, 0));
+    list_->ensureSelection();
     refreshDetail();
 }
 
 void LoadGeneratorsPage::showEmptyState() {
-    const QString reason = produceDisabledReason(cluster_);
-    const bool stopped = cluster_.state() == api::ClusterState::stopped;
-    if (!reason.isEmpty())
-        return empty_->set(u"plug"_s, tr("No load generators"), reason,
-                           stopped ? tr("Start the cluster") : QString());
-    empty_->set(u"plug"_s, tr("No load generators yet"),
+    EmptyState& empty = list_->empty();
+    if (showUnavailable(empty, cluster_, u"plug"_s, tr("No load generators"),
+                        produceDisabledReason(cluster_)))
+        return;
+    empty.offer(u"plug"_s, tr("No load generators yet"),
                 tr("Start real producers and consumers, inject faults, and see the effect: latency, "
                    "failures, and lost or duplicate records."),
-                tr("Start a producer…"),
-                sampleDisabledReason(cluster_).isEmpty() ? tr("Load sample") : QString());
+                tr("Start a producer…"), [this] { produceButton_->click(); });
+    if (sampleDisabledReason(cluster_).isEmpty())
+        empty.offerSecond(tr("Load sample"), [this] { cluster_.run(u"application.sample"_s); });
 }
 
 void LoadGeneratorsPage::refreshDetail() {
@@ -195,8 +145,7 @@ void LoadGeneratorsPage::refreshDetail() {
     detail_->setVisible(row != nullptr);
     if (!row) return;
     showTrace();
-    detail_->setTitle(qt(row->name));
-    detail_->setSubtitle(generatorSettingsText(*row));
+    detail_->setHeading(qt(row->name), generatorSettingsText(*row));
     updateActionButtons(*row);
     countersLabel_->setText(generatorCountersText(cluster_.bridge().rows(), *row));
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -205,12 +154,10 @@ void LoadGeneratorsPage::refreshDetail() {
         const QString last = format::relativeTime(error.last_ms, now);
         lines.push_back({qt(error.what),
                          {{qt(error.what), {}, qt(error.detail)},
-                          {format::number(error.count), {}, {}},
-                          {last, {}, format::absoluteTime(error.last_ms)}}});
+                          countCell(error.count),
+                          {last, qint64{error.last_ms}, format::absoluteTime(error.last_ms)}}});
     }
-    noErrorsLabel_->setVisible(lines.empty());
-    errorTable_->setVisible(!lines.empty());
-    errors_.set(std::move(lines));
+    errors_->set(std::move(lines));
 }
 
 /// Shows buttons for the enabled actions. The context menu also lists the disabled ones.
@@ -235,14 +182,6 @@ void LoadGeneratorsPage::runAction(const QString& action) {
 void LoadGeneratorsPage::showTrace() {
     const api::LoadGeneratorRow* row = current();
     if (row) rateChart_->show(row->id, QDateTime::currentMSecsSinceEpoch());
-}
-
-void LoadGeneratorsPage::showMenu(const QPoint& at) {
-    const api::LoadGeneratorRow* row = current();
-    if (!row) return;
-    auto* menu = new QMenu(this);
-    fillMenu(*menu, cluster_, loadGeneratorActions(cluster_, *row), window());
-    popUp(menu, table_->viewport()->mapToGlobal(at));
 }
 
 } // namespace ui

@@ -5,15 +5,9 @@
 #include "ui/core/bridge/lag_history.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/partitions/replica_sync.h"
 
-#include <QHBoxLayout>
-#include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -21,15 +15,7 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
-    : Card(tr("Replica sync"), parent), cluster_(cluster) {
-    const auto link = [this](const QString& text) {
-        auto* button = new QPushButton(text, this);
-        style::setKind(button, "link"_L1);
-        header()->addWidget(button);
-        return button;
-    };
-    electButton_ = link(tr("Elect preferred leader"));
-    recordsButton_ = link(tr("Records"));
+    : DetailPane(parent), cluster_(cluster) {
     sync_ = new ReplicaSync(this);
     emptyState_ = new EmptyState(u"partition"_s, {},
                                  tr("Select a partition to see its replication progress."), {}, this);
@@ -37,10 +23,10 @@ PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
     stack_->addWidget(sync_);
     stack_->addWidget(emptyState_);
     body()->addWidget(stack_, 1);
-    connect(recordsButton_, &QPushButton::clicked, this, [this] {
+    recordsButton_ = makeLinkButton(tr("Records"), "partitionRecords", this, [this] {
         if (key_) cluster_.go(u"topic"_s, {QString::fromStdString(key_->topic), u"records"_s});
     });
-    connect(electButton_, &QPushButton::clicked, this, [this] {
+    electButton_ = makeLinkButton(tr("Elect preferred leader"), "electLeader", this, [this] {
         if (!key_) return;
         cluster_.bridge().submit(
             api::ElectLeaders{api::ElectionKind::preferred, {{key_->topic, key_->partition}}}, this,
@@ -50,6 +36,7 @@ PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
                 refresh();
             });
     });
+    addActions({electButton_, recordsButton_});
     SessionBridge& bridge = cluster_.bridge();
     connect(
         &bridge, &SessionBridge::partitionsChanged, this,
@@ -93,15 +80,17 @@ void PartitionDetail::refresh() {
     electButton_->setVisible(known);
     recordsButton_->setVisible(known);
     if (!known) {
-        setTitle(tr("Replica sync"));
-        setSubtitle({});
+        setHeading(tr("Replica sync"));
+        setStatus({}, style::colors().neutral);
         sync_->clear();
         return;
     }
     const api::PartitionRow& row = found->second;
-    setTitle(partitionName(row.key));
+    const api::PartitionState state = api::state_of(row, cluster_.bridge().reach());
+    setStatus(displayName(state), stateColors(state));
     const QString why = reason();
-    setSubtitle(why.isEmpty() ? stateDetail(row, cluster_.bridge().rows(), cluster_.bridge().reach()) : why);
+    setHeading(partitionName(row.key),
+               why.isEmpty() ? stateDetail(row, cluster_.bridge().rows(), cluster_.bridge().reach()) : why);
     sync_->setRow(row, chipsOf(row, cluster_.bridge().brokers(), cluster_.bridge().reach()),
                   &LagHistory::of(cluster_.bridge()));
     const int preferred = row.replicas.empty() ? -1 : row.replicas.front();

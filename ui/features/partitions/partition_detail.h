@@ -2,20 +2,17 @@
 // Detail card for the selected partition: replica progress, the reason for the last leader change, and
 // actions. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/card.h"
+#include "ui/core/panes/page_parts.h"
 
 #include <optional>
 
-class QPushButton;
 class QStackedWidget;
 
 namespace ui {
 
-class EmptyState;
 class ReplicaSync;
 
-class PartitionDetail : public Card {
+class PartitionDetail : public DetailPane {
     Q_OBJECT
 public:
     explicit PartitionDetail(ClusterContext& cluster, QWidget* parent = nullptr);

@@ -7,6 +7,7 @@
 #include "ui/core/models/partition_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
+#include "ui/core/widgets/status_pill.h"
 
 #include <algorithm>
 #include <array>
@@ -260,9 +261,9 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
         return text(row, index.column());
     case Qt::ToolTipRole:
         return toolTip(row, index.column());
-    case Qt::ForegroundRole:
+    case pillRole:
         if (index.column() != state) return {};
-        return stateColors(stateOf(row)).text;
+        return pillValue(stateColors(stateOf(row)));
     case Qt::TextAlignmentRole:
         return QVariant::fromValue(
             Qt::Alignment((isNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
@@ -275,7 +276,7 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
         if (index.column() == replicas)
             return QVariant::fromValue(chipsOf(row, bridge_.brokers(), bridge_.reach()));
         return {};
-    case noteRole:
+    case pillNoteRole:
         return index.column() == state ? stateDetail(row, bridge_.rows(), bridge_.reach()) : QVariant();
     }
     return {};

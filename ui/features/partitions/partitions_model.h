@@ -19,8 +19,6 @@ public:
     static constexpr int sortRole = Qt::UserRole;
     /// The QList<ReplicaChip> for the `replicas` column.
     static constexpr int chipsRole = Qt::UserRole + 1;
-    /// The reason for the state, shown as muted text in the `state` column.
-    static constexpr int noteRole = Qt::UserRole + 2;
 
     /// With an empty `topic`, shows all partitions, named "orders-3" instead of "3".
     PartitionsModel(SessionBridge& bridge, QString topic, QObject* parent = nullptr);

@@ -2,13 +2,6 @@
 
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/partitions/partition_delegates.h"
@@ -16,17 +9,9 @@
 #include "ui/features/partitions/partition_matrix.h"
 
 #include <QButtonGroup>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHeaderView>
-#include <QLabel>
-#include <QLineEdit>
 #include <QListWidget>
-#include <QPushButton>
 #include <QSettings>
-#include <QSplitter>
-#include <QStackedWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -62,17 +47,10 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     top->addWidget(buildMatrix());
     top->setStretchFactor(1, 1);
     top->setSizes({180, 700, 280});
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
-    split->addWidget(top);
-    split->addWidget(detail_);
-    split->setStretchFactor(0, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    column->addWidget(buildHead());
-    column->addWidget(buildBar());
-    column->addWidget(split, 1);
+    QVBoxLayout* column = beginColumn(this);
+    column->addLayout(buildHead());
+    column->addLayout(buildBar());
+    column->addWidget(makeSplitter(Qt::Vertical, top, 1, detail_, 0), 1);
 
     connect(groups_, &QListWidget::currentRowChanged, this, &PartitionsPage::filterByGroup);
     refreshTimer_.setSingleShot(true);
@@ -90,50 +68,39 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     refresh();
 }
 
-QWidget* PartitionsPage::buildHead() {
-    auto* head = new QWidget(this);
-    summary_ = new ElidedLabel(head);
-    style::styleLabel(summary_, style::Text::body, style::Tone::muted);
-    QHBoxLayout* row = pageHeader(head, tr("Partitions"), {summary_}, {});
-    head->setLayout(row);
-    row->setContentsMargins(0, 0, 0, 0);
+QLayout* PartitionsPage::buildHead() {
+    QHBoxLayout* row = pageHeader(this, tr("Partitions"), {summary_ = makeSummary(this)}, {});
     auto* chips = new WrapLayout;
     row->addLayout(chips);
     for (const auto state :
          {PartitionState::offline, PartitionState::under_min_isr, PartitionState::writes_wait,
           PartitionState::at_min_isr, PartitionState::under_replicated, PartitionState::healthy}) {
-        auto* chip = new FilterChip(displayName(state), static_cast<int>(state), chipColors, head);
+        auto* chip = new FilterChip(displayName(state), static_cast<int>(state), chipColors, this);
         chip->setObjectName(u"chip."_s + keyOf(state));
         connect(chip, &FilterChip::toggled, this, &PartitionsPage::filterByChips);
         chips_.push_back(chip);
         chips->addWidget(chip);
     }
-    return head;
+    return row;
 }
 
-QWidget* PartitionsPage::buildBar() {
-    auto* bar = new QWidget(this);
-    filterEdit_ = makeFilterLine(tr("Filter by name (Ctrl+F)"), tr("Filter partitions by name"), bar);
+QLayout* PartitionsPage::buildBar() {
+    filterEdit_ = new FilterEdit(tr("Filter partitions"), this);
     filterEdit_->setObjectName(u"partitionFilter"_s);
     connect(filterEdit_, &QLineEdit::textChanged, this, [this](const QString& text) {
         filter_.setText(text);
         refreshSoon();
     });
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
-    row->addWidget(filterEdit_, 1);
-    row->addSpacing(8);
+    auto* row = new QHBoxLayout;
     constexpr auto number = [](Grouping grouping) { return static_cast<int>(grouping); };
     grouping_ = addSegments(*row,
                             {{number(Grouping::none), tr("All")},
                              {number(Grouping::topic), tr("By topic")},
                              {number(Grouping::broker), tr("By broker")}},
-                            number(Grouping::none), bar);
+                            number(Grouping::none), this);
     connect(grouping_, &QButtonGroup::idClicked, this,
             [this](int id) { setGrouping(static_cast<Grouping>(id)); });
-    row->addStretch();
-    matrixToggle_ = new QPushButton(tr("Matrix"), bar);
+    matrixToggle_ = new QPushButton(tr("Matrix"), this);
     matrixToggle_->setObjectName(u"showMatrix"_s);
     style::setKind(matrixToggle_, "segment"_L1);
     matrixToggle_->setCheckable(true);
@@ -142,21 +109,17 @@ QWidget* PartitionsPage::buildBar() {
         QSettings().setValue(matrixKey, shown);
         refresh();
     });
-    row->addWidget(matrixToggle_);
+    QBoxLayout* bar = filterBar(filterEdit_, {}, {matrixToggle_});
+    bar->insertLayout(1, row);
     return bar;
 }
 
 QWidget* PartitionsPage::buildTable() {
-    table_ = new DataTable(u"all-partitions"_s, this);
-    table_->setAccessibleName(tr("Partitions"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(PartitionsModel::state, Qt::AscendingOrder);
-    table_->setUp(&filter_, {-100, 218, 204, 56, 116, 84, 84, 76}, true);
+    auto* card = new TableCard(u"all-partitions"_s, tr("Partitions"), filter_, PartitionsModel::state, this);
+    table_ = &card->table();
+    empty_ = &card->empty();
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
-    table_->setItemDelegateForColumn(PartitionsModel::state, new StateDelegate(table_));
-    if (cluster_.isExternal())
-        table_->growWithCells(PartitionsModel::replicas, 44); // Broker IDs can be long.
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &PartitionsPage::onCurrentChanged);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
@@ -164,23 +127,6 @@ QWidget* PartitionsPage::buildTable() {
         cluster_.go(u"topic"_s,
                     {QString::fromStdString(key.topic), u"partitions"_s, QString::number(key.partition)});
     });
-    connect(table_, &DataTable::copyRequested, this, [this] {
-        QStringList cells;
-        for (int column = 0; column < PartitionsModel::columns; ++column)
-            cells << filter_.index(table_->currentRow(), column).data().toString();
-        QGuiApplication::clipboard()->setText(cells.join(u'\t'));
-    });
-    empty_ = new EmptyState(this);
-    connect(empty_, &EmptyState::triggered, this, [this] {
-        if (!summary_->text().isEmpty()) return clearFilters();
-        cluster_.run(cluster_.isRunning() ? u"topic.create"_s : u"cluster.start"_s);
-    });
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    stack_ = new QStackedWidget(card);
-    stack_->addWidget(table_);
-    stack_->addWidget(empty_);
-    card->body()->addWidget(stack_);
     return card;
 }
 
@@ -200,9 +146,8 @@ QWidget* PartitionsPage::buildMatrix() {
     };
     zoom(u"−"_s, tr("Smaller squares"), -3);
     zoom(u"+"_s, tr("Larger squares"), 3);
-    auto* legend = new QLabel(tr("■ leader  □ in sync  ▨ catching up  ☒ offline"), matrixCard_);
-    style::styleLabel(legend, style::Text::caption, style::Tone::muted);
-    legend->setWordWrap(true);
+    auto* legend =
+        makeNote(tr("■ leader  □ in sync  ▨ catching up  ☒ offline"), matrixCard_, style::Text::caption);
     matrixCard_->body()->addWidget(matrix_, 1);
     matrixCard_->body()->addWidget(legend);
     connect(matrix_, &PartitionMatrix::partitionSelected, this, &PartitionsPage::choose);
@@ -237,12 +182,6 @@ QStringList PartitionsPage::crumbs(const QStringList& path) const {
     if (path.value(0) == "broker"_L1) return {tr("Broker %1").arg(path.value(1))};
     if (path.value(0) == "topic"_L1) return {path.value(1)};
     return {};
-}
-
-bool PartitionsPage::find() {
-    filterEdit_->setFocus(Qt::ShortcutFocusReason);
-    filterEdit_->selectAll();
-    return true;
 }
 
 void PartitionsPage::showEvent(QShowEvent* event) {
@@ -303,21 +242,18 @@ void PartitionsPage::refresh() {
         matrix_->setRows(rows);
         matrix_->setCurrent(selectedKey_);
     }
-    stack_->setCurrentWidget(filter_.rowCount() > 0 ? static_cast<QWidget*>(table_) : empty_);
     if (filter_.rowCount() > 0) {
         if (!table_->currentIndex().isValid() && !selectedKey_) table_->setCurrentIndex(filter_.index(0, 0));
         return;
     }
     if (all > 0)
-        empty_->set(u"search"_s, tr("No matching partitions"),
-                    tr("%1 partitions are filtered out.").arg(format::number(all)),
-                    tr("Show all partitions"));
-    else if (cluster_.isRunning())
-        empty_->set(u"partition"_s, tr("No partitions yet"), tr("A topic holds its records in partitions."),
-                    tr("Create topic…"));
-    else
-        empty_->set(u"partition"_s, tr("No partitions to show"), tr("The cluster is not running."),
-                    cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());
+        empty_->offer(u"search"_s, tr("No matching partitions"),
+                      tr("%1 partitions are filtered out.").arg(format::number(all)),
+                      tr("Show all partitions"), [this] { clearFilters(); });
+    else if (!showUnavailable(*empty_, cluster_, u"partition"_s, tr("No partitions to show"),
+                              notRunningReason(cluster_)))
+        empty_->offer(u"partition"_s, tr("No partitions yet"), tr("A topic holds its records in partitions."),
+                      tr("Create topic…"), [this] { cluster_.run(u"topic.create"_s); });
 }
 
 void PartitionsPage::refreshGroups() {

@@ -2,25 +2,17 @@
 // The Partitions page: all partitions, worst state first, with filters, the replica matrix and the
 // replication progress of the selected partition. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/partitions/partitions_model.h"
 
-#include <QTimer>
 #include <vector>
 
 class QButtonGroup;
-class QLabel;
-class QLineEdit;
 class QListWidget;
-class QPushButton;
-class QStackedWidget;
 
 namespace ui {
 
-class Card;
-class DataTable;
-class EmptyState;
 class FilterChip;
 class PartitionDetail;
 class PartitionMatrix;
@@ -33,7 +25,6 @@ public:
     /// {"state", "offline"}, {"broker", "2"}, {"topic", "orders"}, {"partition", "orders", "3"}, or none.
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList& path) const override;
-    bool find() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -42,8 +33,8 @@ protected:
 private:
     enum class Grouping { none, topic, broker };
 
-    QWidget* buildHead();
-    QWidget* buildBar();
+    QLayout* buildHead();
+    QLayout* buildBar();
     QWidget* buildTable();
     QWidget* buildMatrix();
     void refreshSoon();
@@ -65,7 +56,6 @@ private:
     QLineEdit* filterEdit_ = nullptr;
     QButtonGroup* grouping_ = nullptr;
     QListWidget* groups_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
     Card* matrixCard_ = nullptr;

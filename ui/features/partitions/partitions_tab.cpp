@@ -4,21 +4,10 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/data_table.h"
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
-#include <QHeaderView>
 #include <QInputDialog>
-#include <QLabel>
-#include <QPushButton>
-#include <QSplitter>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -28,26 +17,18 @@ using namespace Qt::StringLiterals;
 PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* parent)
     : QWidget(parent), cluster_(cluster), topic_(std::move(topic)), model_(cluster.bridge(), topic_),
       filter_(model_) {
-    note_ = new QLabel(this);
-    note_->setWordWrap(true);
-    style::styleLabel(note_, style::Text::caption, style::Tone::muted);
+    note_ = makeNote({}, this, style::Text::caption);
     add_ = new QPushButton(tr("Add partitions…"), this);
     add_->setObjectName(QStringLiteral("addPartitions"));
     connect(add_, &QPushButton::clicked, this, &PartitionsTab::addPartitions);
-    auto* bar = new QHBoxLayout;
-    bar->addWidget(note_, 1);
-    bar->addWidget(add_);
+    QHBoxLayout* bar = lineOf({note_}, {add_});
+    bar->setStretch(0, 1);
 
-    table_ = new DataTable(u"topic-partitions"_s, this);
-    table_->setAccessibleName(tr("Partitions"));
-    table_->setSelectionMode(QAbstractItemView::SingleSelection);
-    table_->horizontalHeader()->setSortIndicator(PartitionsModel::partition, Qt::AscendingOrder);
-    table_->setUp(&filter_, {84, 262, 232, 66, 128, 104, 96, 84}, true);
+    auto* card =
+        new TableCard(u"topic-partitions"_s, tr("Partitions"), filter_, PartitionsModel::partition, this);
+    card->empty().offer(u"partition"_s, tr("No partitions to show"));
+    table_ = &card->table();
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
-    table_->setItemDelegateForColumn(PartitionsModel::state, new StateDelegate(table_));
-    if (cluster_.isExternal())
-        table_->growWithCells(PartitionsModel::replicas, 44); // Broker IDs can be long.
-    table_->horizontalHeader()->setStretchLastSection(true);
     detail_ = new PartitionDetail(cluster_, this);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         emit partitionActivated(model_.row(filter_.mapToSource(index).row()).key.partition);
@@ -57,33 +38,12 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
                 const QModelIndex at = filter_.mapToSource(index);
                 detail_->setPartition(at.isValid() ? std::optional(model_.row(at.row()).key) : std::nullopt);
             });
-    connect(table_, &DataTable::copyRequested, this, [this] {
-        QStringList cells;
-        for (int column = 0; column < PartitionsModel::columns; ++column)
-            cells << filter_.index(table_->currentRow(), column).data().toString();
-        QGuiApplication::clipboard()->setText(cells.join(u'\t'));
-    });
-    auto* card = new Card(this);
-    card->body()->setContentsMargins(1, 4, 1, 4);
-    card->body()->addWidget(table_);
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
-    split->addWidget(card);
-    split->addWidget(detail_);
-    split->setStretchFactor(0, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 10, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(bar);
-    column->addWidget(split, 1);
+    beginTab(this, bar)->addWidget(makeSplitter(Qt::Vertical, card, 1, detail_, 0), 1);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &PartitionsTab::refresh);
     // Select a row at once, so that the detail card is not empty.
-    const auto chooseFirst = [this] {
-        if (!table_->currentIndex().isValid()) table_->setCurrentIndex(filter_.index(0, 0));
-    };
-    connect(&filter_, &QAbstractItemModel::rowsInserted, this, chooseFirst);
-    connect(&filter_, &QAbstractItemModel::modelReset, this, chooseFirst);
-    chooseFirst();
+    connect(&filter_, &QAbstractItemModel::rowsInserted, card, &TableCard::ensureSelection);
+    connect(&filter_, &QAbstractItemModel::modelReset, card, &TableCard::ensureSelection);
+    card->ensureSelection();
     refresh();
 }
 

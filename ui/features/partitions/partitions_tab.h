@@ -2,17 +2,11 @@
 // The Partitions tab of a topic: replicas, offsets, state and replication progress. It can also add
 // partitions. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/partitions/partitions_model.h"
-
-#include <QWidget>
-
-class QLabel;
-class QPushButton;
 
 namespace ui {
 
-class DataTable;
 class PartitionDetail;
 
 class PartitionsTab : public QWidget {

@@ -3,11 +3,6 @@
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/groups/consumers_tab.h"
 #include "ui/features/partitions/partitions_tab.h"
@@ -15,12 +10,8 @@
 #include "ui/features/records/records_tab.h"
 #include "ui/features/storage/storage_tab.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QPushButton>
 #include <QSettings>
 #include <QStackedWidget>
-#include <QTabWidget>
 
 namespace ui {
 
@@ -32,40 +23,25 @@ const QStringList tabNames{u"records"_s, u"partitions"_s, u"configuration"_s, u"
 } // namespace
 
 TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    name_ = new ElidedLabel(Qt::ElideMiddle, this);
-    style::styleLabel(name_, style::Text::headline);
-    name_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    summaryLabel_ = new ElidedLabel(this);
-    style::styleLabel(summaryLabel_, style::Text::body, style::Tone::muted);
-    summaryLabel_->setContentsMargins(0, 0, 0, 4); // Aligns with the name's baseline.
-    produce_ = new QPushButton(tr("Produce…"), this);
-    connect(produce_, &QPushButton::clicked, this,
-            [this] { ProduceDraft::of(cluster_).proposeTopic(topic_); });
-    auto* head = new QHBoxLayout;
-    head->addWidget(name_);
-    head->addSpacing(6);
-    head->addWidget(summaryLabel_, 1, Qt::AlignBottom);
+    produce_ = makeButton(tr("Produce…"), "produceToTopic", this,
+                          [this] { ProduceDraft::of(cluster_).proposeTopic(topic_); });
+    QHBoxLayout* head = lineOf({name_ = makeItemTitle(this), summaryLabel_ = makeSummary(this)}, {});
     const auto addLink = [&](const QString& text, const QString& page) {
-        auto* link = new QPushButton(text, this);
-        style::setKind(link, "link"_L1);
-        connect(link, &QPushButton::clicked, this, [this, page] { cluster_.go(page, {u"topic"_s, topic_}); });
-        head->addWidget(link);
+        head->addWidget(
+            makeLinkButton(text, "", this, [this, page] { cluster_.go(page, {u"topic"_s, topic_}); }));
     };
     for (const auto& [id, service] : serviceTexts())
         if (!service.topicAction.isEmpty()) addLink(service.topicAction, service.page);
     addLink(tr("Metrics"), u"dashboards"_s);
     if (!cluster_.isExternal()) addLink(tr("Log segments"), u"xray"_s);
     head->addWidget(produce_);
-    tabs_ = new QTabWidget(this);
-    tabs_->setDocumentMode(true);
+    tabs_ = makeTabs("topicTabs", this);
     notFoundState_ = new EmptyState(this);
     connect(notFoundState_, &EmptyState::triggered, this, [this] { cluster_.go(u"topics"_s); });
     stack_ = new QStackedWidget(this);
     stack_->addWidget(tabs_);
     stack_->addWidget(notFoundState_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
+    QVBoxLayout* column = beginColumn(this, 2);
     column->addLayout(head);
     column->addWidget(stack_, 1);
     connect(tabs_, &QTabWidget::currentChanged, this, [](int tab) {

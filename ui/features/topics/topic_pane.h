@@ -2,20 +2,16 @@
 // The page of a topic: a summary line and the Records, Partitions, Configuration, Consumers and Storage tabs.
 // The page is reused, and its tabs are recreated for each topic. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 
 #include <QHash>
 
-class QLabel;
-class QPushButton;
 class QStackedWidget;
-class QTabWidget;
 
 namespace ui {
 
 class ConfigEditor;
-class EmptyState;
 class PartitionsTab;
 class RecordsTab;
 

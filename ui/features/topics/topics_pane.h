@@ -1,28 +1,17 @@
 #pragma once
 // The Topics page: lists, filters, creates, opens, deletes and exports topics. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/topics/topics_model.h"
 
-#include <QTimer>
-
-class QLabel;
-class QLineEdit;
-class QPushButton;
-class QStackedWidget;
-
 namespace ui {
-
-class DataTable;
-class EmptyState;
 
 class TopicsPane : public Page {
     Q_OBJECT
 public:
     explicit TopicsPane(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    bool find() override;
     void createTopic();
     /// Deletes the current topic after confirmation.
     void deleteTopic();
@@ -37,8 +26,7 @@ private:
     void refreshSoon();
     void openCurrent();
     void exportCsv();
-    void writeCsv(const QString& path);
-    void showMenu(const QPoint& at);
+    void fillTopicMenu(QMenu& menu);
     /// Returns the topic in the current row, or null.
     const api::TopicRow* current() const;
     QString summary() const;
@@ -50,7 +38,6 @@ private:
     QPushButton* create_ = nullptr;
     QPushButton* delete_ = nullptr;
     QPushButton* export_ = nullptr;
-    QStackedWidget* stack_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
     QLabel* summary_ = nullptr;
