@@ -36,7 +36,7 @@ void failingStoreScene(WindowFixture& f) {
 
 void enableStorageScene(WindowFixture& f) {
     f.openRunning().go(u"storage"_s);
-    chooseS3Store(f, "chooseRemoteStore");
+    chooseS3Store(f, "enableTieredStorage");
 }
 
 void tieredWizardScene(WindowFixture& f) {

@@ -183,7 +183,8 @@ private slots:
         f.click("enableSchemaRegistry");
         QVERIFY(!f.find<QWidget>("subjects")->isVisible());
         f.click(rig::button(f.window(), u"Enable Schema Registry"_s));
-        QCOMPARE(f.find<ui::CopyField>("schemaRegistryUrl")->text(), u"http://127.10.1.1:8081"_s);
+        QCOMPARE(f.find<QWidget>("enableSchemaRegistry")->parentWidget()->findChild<ui::CopyField*>()->text(),
+                 u"http://127.10.1.1:8081"_s);
         const int before = ui::currentProblemCount(f.cluster);
         f.script.set_schema_registry(
             {.kind = api::SchemaRegistryRow::Kind::confluent, .problem = "Port in use."});

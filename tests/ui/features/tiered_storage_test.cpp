@@ -75,7 +75,7 @@ private slots:
         rig::Context it;
         ui::StoragePage page(*it.cluster);
         page.show();
-        press(page, u"Enable tiered storage…"_s);
+        press(page, u"Enable tiered storage"_s);
         const QPointer dialog = page.findChild<QDialog*>();
         const auto fail = [&](const char* why) {
             it.answer(it.sent<api::EnableTieredStorage>().back().first,

@@ -3,16 +3,10 @@
 #include "base/enum_names.h"
 #include "metrics/alarms.h"
 #include "ui/core/models/metric_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/missing_metric.h"
 
-#include <QDateTime>
 #include <QDialog>
-#include <QLabel>
-#include <QShortcut>
 
 namespace ui {
 
@@ -63,10 +57,8 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     QVBoxLayout* column =
         beginPage(this, tr("Alarms"), {}, {recommendedButton_, editButton_, removeButton_, add});
     if (cluster.isExternal()) {
-        auto* note = new QLabel(
+        auto* note = makeNote(
             tr("Alarms of an external cluster are evaluated only while it is open in Riparium."), this);
-        note->setWordWrap(true);
-        style::setTone(note, style::Tone::muted);
         column->addWidget(note);
     }
     column->addWidget(banner_ = new Banner(this));
@@ -74,11 +66,10 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
         list_ = new TableCard(
             u"alarms"_s, tr("Alarms"),
             {{tr("State")}, {tr("Alarm")}, {tr("Condition")}, {tr("Latest")}, {tr("Since")}, {tr("Actions")}},
-            {70, 150, -240, 130, 105, 90}, this),
+            this),
         3);
     connect(&list_->table(), &DataTable::rowActivated, editButton_, &QPushButton::click);
-    new QShortcut(QKeySequence::Delete, &list_->table(), removeButton_, &QPushButton::click,
-                  Qt::WidgetShortcut);
+    connect(&list_->table(), &DataTable::deleteRequested, removeButton_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
     connect(list_, &TableCard::selectionChanged, this, &AlarmsPage::onSelectionChanged);
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
@@ -94,11 +85,12 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void AlarmsPage::refresh() {
+    const style::Colors& c = style::colors();
     std::vector<Line> lines;
     for (std::size_t i = 0; i < monitoring_.alarms.size(); ++i) {
         const api::Alarm& alarm = monitoring_.settings.alarms[i];
         const api::AlarmStatus& it = monitoring_.alarms[i];
-        const bool inAlarm = it.state == api::AlarmState::alarm, fails = !it.action_failure.empty();
+        const bool fails = !it.action_failure.empty();
         QStringList actions;
         if (alarm.notify) actions << tr("desktop");
         if (!alarm.command.empty()) actions << tr("command");
@@ -113,8 +105,11 @@ void AlarmsPage::refresh() {
              {{qt(base::name_of_enum(metrics::state_words, it.state)),
                QString::number(2 - static_cast<int>(it.state)) + qt(alarm.name),
                {},
-               inAlarm},
-              {qt(alarm.name), {}, qt(alarm.name), inAlarm},
+               false,
+               it.state == api::AlarmState::alarm ? &c.bad
+               : it.state == api::AlarmState::ok  ? &c.ok
+                                                  : &c.neutral},
+              {qt(alarm.name), {}, qt(alarm.name)},
               {conditionText(alarm), {}, conditionText(alarm)},
               latestSampleCell(cluster_.bridge().cluster(), alarm, it),
               since,
@@ -122,14 +117,10 @@ void AlarmsPage::refresh() {
     }
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
-    if (poller_->failure().isEmpty() && !poller_->hasResponse())
-        list_->empty().set(u"warning"_s, tr("Loading…"), {}, {});
-    else if (poller_->failure().isEmpty())
+    if (!showPending(list_->empty(), *poller_, tr("Could not load alarms")))
         list_->empty().set(u"warning"_s, tr("No alarms"),
                            tr("An alarm watches a metric and notifies you when it crosses a threshold."),
                            tr("Add alarm…"));
-    else
-        list_->empty().set(u"warning"_s, tr("Could not load alarms"), poller_->failure(), {});
     recommendedButton_->setVisible(
         poller_->hasResponse() &&
         std::ranges::any_of(metrics::recommended_alarms(), [this](const api::Alarm& it) {

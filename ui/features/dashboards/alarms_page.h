@@ -3,8 +3,6 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/dashboards/chart_set.h"
 
 namespace ui {

@@ -6,19 +6,13 @@
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/metric_fields.h"
 
 #include <QCheckBox>
-#include <QDateTime>
 #include <QFile>
 #include <QGridLayout>
-#include <QLineEdit>
-#include <QMenu>
-#include <QScrollArea>
 #include <QSettings>
 
 namespace ui {
@@ -42,34 +36,17 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), charts_(new ChartSet(cluster, *this, std::chrono::milliseconds(950))) {
     dashboardCombo_ = new Choice(tr("Dashboard"), {}, this);
     resourceCombo_ = new Choice(tr("Resource"), {}, this);
-    const auto menuButton = [this](const QString& text, const char* name,
-                                   void (DashboardsPage::*fill)(QMenu&)) {
-        QPushButton* button = makeButton(text, name, this, {});
-        connect(button, &QPushButton::clicked, this, [this, button, fill] {
-            auto* menu = new QMenu(this);
-            menu->setToolTipsVisible(true);
-            (this->*fill)(*menu);
-            popUp(menu, button->mapToGlobal(button->rect().bottomLeft()));
-        });
-        return button;
-    };
-    QVBoxLayout* column =
-        beginPage(this, tr("Dashboards"), {dashboardCombo_, resourceCombo_},
-                  {menuButton(tr("Manage…"), "boardMenu", &DashboardsPage::fillDashboardMenu),
-                   menuButton(tr("Export…"), "exportMenu", &DashboardsPage::fillExportMenu)});
+    QVBoxLayout* column = beginPage(
+        this, tr("Dashboards"), {dashboardCombo_, resourceCombo_},
+        {new MenuButton(tr("Manage"), "boardMenu", this, [this](QMenu& menu) { fillDashboardMenu(menu); }),
+         new MenuButton(tr("Export"), "exportMenu", this, [this](QMenu& menu) { fillExportMenu(menu); })});
     column->addLayout(buildRange());
     column->addWidget(banner_ = new Banner(this));
     auto* content = new QWidget;
-    content->setProperty("ground", u"none"_s);
     grid_ = new QGridLayout(content);
     grid_->setContentsMargins(0, 0, 0, 0);
     grid_->setSpacing(10);
-    scroll_ = new QScrollArea(this);
-    scroll_->setWidgetResizable(true);
-    scroll_->setFrameShape(QFrame::NoFrame);
-    scroll_->setFocusPolicy(Qt::NoFocus);
-    scroll_->setWidget(content);
-    column->addWidget(scroll_, 1);
+    column->addWidget(scroll_ = makeScrollArea(content, this), 1);
     column->addWidget(emptyState_ = new EmptyState(this), 1);
     connect(emptyState_, &EmptyState::triggered, this, [this] { editChart(0); });
 
@@ -193,9 +170,7 @@ void DashboardsPage::showDashboard() {
     charts_->clear();
     for (std::size_t i = 0; i < dashboard_.charts.size(); ++i) {
         TimeChart* chart = charts_->add(dashboard_.charts[i], scroll_->widget());
-        chart->setContextMenuPolicy(Qt::CustomContextMenu);
-        connect(chart, &QWidget::customContextMenuRequested, this,
-                [this, chart, i](const QPoint& at) { showChartMenu(i, chart->mapToGlobal(at)); });
+        setContextMenu(chart, [this, i](QMenu& menu) { fillChartMenu(menu, i); });
     }
     arrange();
 }
@@ -265,19 +240,18 @@ void DashboardsPage::editChart(std::size_t index) {
     });
 }
 
-void DashboardsPage::showChartMenu(std::size_t index, const QPoint& at) {
+void DashboardsPage::fillChartMenu(QMenu& menu, std::size_t index) {
     // The chart owns the menu, because `index` is valid only while the chart exists.
     TimeChart* chart = charts_->charts().at(index);
-    auto* menu = new QMenu(chart);
-    menu->addAction(tr("Edit…"), chart, [this, index] { editChart(index); });
-    menu->addAction(tr("Add an alarm…"), chart, [this, what = dashboard_.charts[index].what] {
+    menu.addAction(tr("Edit…"), chart, [this, index] { editChart(index); });
+    menu.addAction(tr("Add an alarm…"), chart, [this, what = dashboard_.charts[index].what] {
         editAlarm(cluster_, {{}, what}, window());
     });
-    menu->addAction(tr("Move to the front"), chart, [this, index, board = dashboard_]() mutable {
+    menu.addAction(tr("Move to the front"), chart, [this, index, board = dashboard_]() mutable {
         std::rotate(board.charts.data(), &board.charts[index], &board.charts[index] + 1);
         saveAndShow(board);
     });
-    menu->addAction(tr("Remove"), chart, [this, index, board = dashboard_]() mutable {
+    menu.addAction(tr("Remove"), chart, [this, index, board = dashboard_]() mutable {
         const auto before = board.charts;
         board.charts.erase(board.charts.begin() + static_cast<qsizetype>(index));
         saveAndShow(board);
@@ -285,7 +259,6 @@ void DashboardsPage::showChartMenu(std::size_t index, const QPoint& at) {
                              tr("Undo"),
                              [this, before, name = dashboard_.name] { saveAndShow({name, before}); });
     });
-    popUp(menu, at);
 }
 
 void DashboardsPage::importBoard(const QString& path) {

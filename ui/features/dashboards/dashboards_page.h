@@ -8,12 +8,8 @@
 
 class QCheckBox;
 class QGridLayout;
-class QMenu;
-class QScrollArea;
 
 namespace ui {
-
-class EmptyState;
 
 class DashboardsPage : public Page {
     Q_OBJECT
@@ -41,7 +37,7 @@ private:
     void promptForName(metrics::Dashboard board);
     /// An index past the end adds a chart.
     void editChart(std::size_t index);
-    void showChartMenu(std::size_t index, const QPoint& at);
+    void fillChartMenu(QMenu& menu, std::size_t index);
     QString kind() const { return dashboardCombo_->currentData().toString(); }
 
     ClusterContext& cluster_;

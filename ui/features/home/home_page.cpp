@@ -5,12 +5,8 @@
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/state_labels.h"
-#include "ui/core/widgets/card.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/canvas/az_canvas.h"
 #include "ui/features/dashboards/chart_set.h"
 #include "ui/features/faults/operations.h"
@@ -23,15 +19,8 @@
 #include "ui/features/msk/cost_page.h"
 #include "ui/features/partitions/reassign_dialog.h"
 
-#include <QDateTime>
 #include <QGridLayout>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QMenu>
-#include <QPushButton>
-#include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <chrono>
 
 namespace ui {
@@ -237,26 +226,15 @@ void HomePage::build() {
     connect(canvas_, &AzCanvas::loadGeneratorMenu, this, &HomePage::showLoadGeneratorMenu);
 
     auto* content = new QWidget;
-    content->setProperty("ground", u"none"_s);
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
+    QVBoxLayout* column = beginColumn(content);
     column->addWidget(canvas_);
     column->addWidget(buildTraffic(), 1);
     if (!cluster_.isExternal()) column->addWidget(makeCostCard(cluster_, content));
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    auto* page = new QVBoxLayout(this);
-    page->setContentsMargins(0, 0, 0, 0);
-    page->setSpacing(10);
+    QVBoxLayout* page = beginColumn(this);
     if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
     page->addWidget(statStrip_);
     page->addWidget(makeDefaultPortLabel(cluster_, this));
-    page->addWidget(scroll, 1);
+    page->addWidget(makeScrollArea(content, this), 1);
 }
 
 QWidget* HomePage::buildTraffic() {

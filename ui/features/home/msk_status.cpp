@@ -3,6 +3,7 @@
 #include "aws/types/kafka.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/msk/account_page.h"
 
 #include <QCoreApplication>
@@ -24,8 +25,7 @@ public:
         caption_->setTextFormat(Qt::PlainText);
         caption_->setFont(style::font(style::Text::caption));
         style::setTone(caption_, style::Tone::muted);
-        auto* column = new QVBoxLayout(this);
-        column->setContentsMargins(0, 0, 0, 0);
+        QVBoxLayout* column = beginColumn(this, 6);
         column->addWidget(banner_);
         column->addWidget(caption_);
         hide();
@@ -80,8 +80,7 @@ private:
     }
 
     void display(const aws::kafka::Cluster& info) {
-        caption_->setText(captionOf(info));
-        caption_->setVisible(!caption_->text().isEmpty());
+        setOptionalText(caption_, captionOf(info));
         // The banner changes only with the state, so that it stays closed once it has been dismissed.
         if (const QString state = qt(*info.state); state != std::exchange(state_, state)) {
             if (state == "FAILED"_L1)

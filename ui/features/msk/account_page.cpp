@@ -1,11 +1,7 @@
 #include "ui/features/msk/account_page.h"
 
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/empty_state.h"
 
-#include <QDateTime>
 #include <QFormLayout>
 #include <QPlainTextEdit>
 #include <QRegularExpression>

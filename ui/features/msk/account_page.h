@@ -5,10 +5,6 @@
 #include "aws/types/riparium.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/table_card.h"
-
-#include <QTimer>
 
 class QPlainTextEdit;
 

@@ -1,29 +1,25 @@
 #include "ui/features/msk/aws_account_page.h"
 
 #include "aws/types/kafka.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
-#include "ui/core/widgets/empty_state.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
-#include <QLabel>
-#include <QTabWidget>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
-    QVBoxLayout* column = beginPage(this, tr("AWS account"), {}, {});
+    QWidget* endpoint = buildEndpoint();
+    QVBoxLayout* column = beginPage(this, tr("AWS account"), {endpointSwitch_}, {});
     column->addWidget(&banner());
-    column->addWidget(buildEndpoint());
+    column->addWidget(endpoint);
     column->addWidget(tabs_ = new QTabWidget(this), 1);
     clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters"),
-                              {{tr("Cluster")}, {tr("State")}, {tr("Type")}, {u"ARN"_s}},
-                              {170, 110, 120, -300}, this);
-    warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
-                              {{tr("Time")}, {tr("API call")}, {tr("Warning")}}, {100, 150, -300}, this);
+                              {{tr("Cluster")}, {tr("State")}, {tr("Type")}, {u"ARN"_s}}, this);
+    warnings_ =
+        new TableCard(u"mskNotes"_s, tr("Warnings"), {{tr("Time")}, {tr("API call")}, {tr("Warning")}}, this);
     warnings_->empty().set(u"check"_s, tr("No warnings"),
                            tr("Parameters without effect and IDs that exist only on AWS are listed here."),
                            {});
@@ -36,10 +32,10 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
 }
 
 QWidget* AwsAccountPage::buildEndpoint() {
-    auto* card = new Card(tr("AWS endpoint"), this);
-    card->header()->addWidget(endpointSwitch_ = new QCheckBox(tr("Enable the AWS endpoint"), card));
-    endpointSwitch_->setObjectName(u"toggleEndpoint"_s);
-    connect(endpointSwitch_, &QCheckBox::clicked, this, [this](bool on) {
+    auto* card = new Card(this);
+    endpointSwitch_ =
+        new FeatureSwitch(tr("Enable the AWS endpoint"), "toggleEndpoint", tr("AWS endpoint"), this);
+    connect(endpointSwitch_, &FeatureSwitch::requested, this, [this](bool on) {
         const auto failed = [this](const QString& why) {
             banner().showMessage(Banner::Kind::bad, why);
             poll();
@@ -58,11 +54,11 @@ QWidget* AwsAccountPage::buildEndpoint() {
 
 void AwsAccountPage::showEndpoint(const aws::riparium::Account& account) {
     const QString url = qt(*account.endpoint);
-    endpointSwitch_->setChecked(!url.isEmpty());
+    endpointSwitch_->setState(!url.isEmpty(), url);
     endpointState_->setText(
         url.isEmpty() ? tr("Serve the AWS API on loopback, now and at every later launch. Callers with "
                            "account credentials can manage every cluster in this window.")
-                      : tr("Listening on %1. Set these variables for the AWS CLI and SDKs:").arg(url));
+                      : tr("Set these variables for the AWS CLI and SDKs:"));
     // boto3 reads AWS_DEFAULT_REGION, and the other SDKs read AWS_REGION.
     QString variables =
         u"export AWS_ENDPOINT_URL=%1\nexport AWS_DEFAULT_REGION=%2 AWS_REGION=%2"_s.arg(url, region());
@@ -82,9 +78,7 @@ QWidget* AwsAccountPage::buildSettings() {
         box->setObjectName(key);
         const int row = grid->rowCount();
         grid->addWidget(box, row, 0);
-        auto* label = new QLabel(about, this);
-        label->setWordWrap(true);
-        style::setTone(label, style::Tone::muted);
+        auto* label = makeNote(about, this);
         grid->addWidget(label, row, 1);
         connect(box, &QCheckBox::clicked, this, [this, key](bool on) {
             aws::AnyRequest request = aws::riparium::PutSettings();
@@ -110,17 +104,20 @@ QWidget* AwsAccountPage::buildSettings() {
 void AwsAccountPage::refresh() {
     callAws(aws::riparium::GetAccount(), [this](const auto& response) { showAccount(response); });
     using aws::kafka::ListClustersV2;
-    listAllPages(
-        *this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list, [this](const auto& clusters) {
-            std::vector<Line> lines;
-            for (const aws::kafka::Cluster& it : clusters) {
-                const QString id = qt(*it.cluster_arn);
-                lines.push_back(
-                    {id, {{qt(*it.cluster_name)}, {qt(*it.state)}, {qt(*it.cluster_type)}, {id, {}, id}}});
-            }
-            clusters_->set(std::move(lines));
-            tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
-        });
+    listAllPages(*this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list,
+                 [this](const auto& clusters) {
+                     std::vector<Line> lines;
+                     for (const aws::kafka::Cluster& it : clusters) {
+                         const QString id = qt(*it.cluster_arn);
+                         lines.push_back({id,
+                                          {{qt(*it.cluster_name)},
+                                           awsStateCell(*it.state),
+                                           {qt(*it.cluster_type)},
+                                           {id, {}, id}}});
+                     }
+                     clusters_->set(std::move(lines));
+                     tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
+                 });
 }
 
 void AwsAccountPage::showAccount(const aws::riparium::Account& account) {

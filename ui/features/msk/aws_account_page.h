@@ -5,8 +5,6 @@
 #include "ui/features/msk/account_page.h"
 
 class QCheckBox;
-class QLabel;
-class QTabWidget;
 
 namespace ui {
 
@@ -25,7 +23,7 @@ private:
     void showAccount(const aws::riparium::Account& account);
 
     std::map<QString, QCheckBox*> checkBoxes_; ///< By the setting's name.
-    QCheckBox* endpointSwitch_ = nullptr;
+    FeatureSwitch* endpointSwitch_ = nullptr;
     QLabel* endpointState_ = nullptr;
     CopyField* environment_ = nullptr;
     QTabWidget* tabs_ = nullptr;

@@ -1,11 +1,8 @@
 #include "ui/features/msk/configurations_tab.h"
 
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
 
 #include <QFormLayout>
-#include <QLineEdit>
 #include <QPlainTextEdit>
 
 namespace ui {
@@ -66,8 +63,7 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
     column->addWidget(
         list_ = new TableCard(
             u"mskConfigurations"_s, tr("Configurations"),
-            {{tr("Configuration")}, {tr("Revision"), true}, {tr("Created")}, {tr("This cluster")}},
-            {-200, 80, 110, 110}, this),
+            {{tr("Configuration")}, {tr("Revision"), true}, {tr("Created")}, {tr("This cluster")}}, this),
         1);
     column->addWidget(text_ = makeCodeEdit(tr("Properties and changes in this revision"), this), 1);
     text_->setReadOnly(true);

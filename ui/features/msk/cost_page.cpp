@@ -1,18 +1,11 @@
 #include "ui/features/msk/cost_page.h"
 
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/time_chart.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
-#include <QLabel>
-#include <QLineEdit>
 #include <QLocale>
-#include <QTabWidget>
 #include <cmath>
 
 namespace ui {
@@ -114,10 +107,9 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     tabs->setDocumentMode(true);
     bill_ = new TableCard(
         u"bill"_s, tr("Bill"),
-        {{tr("Option")}, {tr("Item")}, {tr("Quantity"), true}, {tr("Rate"), true}, {tr("Cost"), true}},
-        {170, -220, 100, 90, 110}, tabs);
-    rateTable_ = new TableCard(u"rates"_s, tr("Rates"), {{tr("Item")}, {tr("Rate"), true}, {tr("Source")}},
-                               {-220, 110, 260}, tabs);
+        {{tr("Option")}, {tr("Item")}, {tr("Quantity"), true}, {tr("Rate"), true}, {tr("Cost"), true}}, tabs);
+    rateTable_ =
+        new TableCard(u"rates"_s, tr("Rates"), {{tr("Item")}, {tr("Rate"), true}, {tr("Source")}}, tabs);
     chart_ =
         new TimeChart(tr("Projected monthly cost over time"),
                       {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, tabs);
@@ -209,8 +201,7 @@ void CostPage::showComparison(const aws::riparium::CostReport& cost) {
         labels->detail->setText(details.join(u'\n'));
         ++labels;
     }
-    tieredSavingLabel_->setText(tieredSavingText(*cost.tiered_storage));
-    tieredSavingLabel_->setVisible(!tieredSavingLabel_->text().isEmpty());
+    setOptionalText(tieredSavingLabel_, tieredSavingText(*cost.tiered_storage));
 }
 
 void CostPage::showCost(const aws::riparium::CostReport& cost) {
@@ -242,9 +233,8 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
                               rateCell(it.rate),
                               {known ? moneyText(amount) : QString(format::none), amount}}});
         }
-    const QString first = lines.empty() ? QString() : lines.front().key;
     bill_->set(std::move(lines));
-    if (bill_->key().isEmpty()) bill_->select(first);
+    bill_->ensureSelection();
     showChart(cost);
 }
 
@@ -285,12 +275,8 @@ QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent) {
     totals->setText(CostPage::tr("What would this cluster cost on AWS?"));
     style::setTone(totals, style::Tone::muted);
     QPushButton* more =
-        makeButton(CostPage::tr("Cost"), "showCost", card, [&cluster] { cluster.go(u"cost"_s); });
-    style::setKind(more, "link"_L1);
-    auto* row = new QHBoxLayout;
-    row->addWidget(totals, 1);
-    row->addWidget(more);
-    card->body()->addLayout(row);
+        makeLinkButton(CostPage::tr("Cost"), "showCost", card, [&cluster] { cluster.go(u"cost"_s); });
+    card->body()->addLayout(lineOf({totals}, {more}));
     const auto callAws = [&cluster, totals] {
         if (!totals->isVisible() || !cluster.account().isOpen()) return;
         const auto show = [totals](const auto& cost) { totals->setText(totalsText(cost)); };

@@ -5,7 +5,6 @@
 #include "ui/features/msk/account_page.h"
 
 class QCheckBox;
-class QLabel;
 
 namespace ui {
 

@@ -2,21 +2,13 @@
 
 #include "aws/types/iam.h"
 #include "aws/types/kafka.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
 
 #include <QFormLayout>
 #include <QJsonDocument>
-#include <QLabel>
-#include <QLineEdit>
-#include <QMenu>
 #include <QPlainTextEdit>
-#include <QTabWidget>
 
 namespace ui {
 
@@ -81,24 +73,19 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
             change(aws::sts::GetSessionToken{.duration_seconds = seconds, .user_name = it.name}, show);
     });
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
-    QPushButton* add = makeButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
-    style::setKind(add, "primary"_L1);
+    QPushButton* add = makePrimaryButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
     QVBoxLayout* column = beginPage(this, tr("IAM"), {}, {credentials_, remove_, add});
     column->addWidget(&banner());
     column->addWidget(enforcementNote_ = new QLabel(this));
     enforcementNote_->setWordWrap(true);
     style::setTone(enforcementNote_, style::Tone::muted);
-    list_ = new TableCard(u"identities"_s, tr("IAM users and roles"), {{tr("Name")}, {tr("Type")}},
-                          {-110, 60}, this);
+    list_ = new TableCard(u"identities"_s, tr("IAM users and roles"), {{tr("Name")}, {tr("Type")}}, this);
     list_->empty().set(u"lock"_s, tr("No users or roles"),
                        tr("Their policies control what IAM clients can do."), tr("Add…"));
     tabs_->setDocumentMode(true);
     tabs_->addTab(buildPolicy(), tr("Policy"));
     tabs_->addTab(buildSimulator(), tr("Policy simulator"));
-    auto* row = new QHBoxLayout;
-    row->addWidget(list_, 1);
-    row->addWidget(tabs_, 3);
-    column->addLayout(row, 1);
+    column->addWidget(makeSplitter(Qt::Horizontal, list_, 1, tabs_, 3), 1);
     connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
     connect(list_, &TableCard::selectionChanged, this, &IdentitiesPage::onSelectionChanged);
     onSelectionChanged();
@@ -113,16 +100,16 @@ QWidget* IdentitiesPage::buildPolicy() {
     policy_ = new Choice(tr("Policy"), {}, tab);
     editor_ = makeCodeEdit(tr("Policy document"), tab);
     editor_->setObjectName(u"policyText"_s);
-    QPushButton* templates = makeButton(tr("Template"), "policyTemplate", tab, {});
-    templates->setMenu(new QMenu(templates));
-    for (const auto& [title, use] : policyTemplateItems())
-        templates->menu()->addAction(title, this, [this, word = use.toString()] {
-            callAws(aws::riparium::GetPolicyTemplate{arn(), word.toStdString()},
-                    [this](const auto& response) {
-                        editor_->selectAll();
-                        editor_->insertPlainText(qt(*response.policy)); // Keeps the undo history.
-                    });
-        });
+    auto* templates = new MenuButton(tr("Template"), "policyTemplate", tab, [this](QMenu& menu) {
+        const auto insert = [this](const auto& response) {
+            editor_->selectAll();
+            editor_->insertPlainText(qt(*response.policy)); // Keeps the undo history.
+        };
+        for (const auto& [title, use] : policyTemplateItems())
+            menu.addAction(title, this, [this, insert, word = use.toString().toStdString()] {
+                callAws(aws::riparium::GetPolicyTemplate{arn(), word}, insert);
+            });
+    });
     save_ = makeButton(tr("Save"), "savePolicy", tab, [this] {
         change(inlinePolicyRequest(selected(), policy_->text(), editor_->toPlainText()));
     });
@@ -154,8 +141,7 @@ QWidget* IdentitiesPage::buildSimulator() {
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(names);
     column->addWidget(decisions_ = new TableCard(u"decisions"_s, tr("Policy simulator"),
-                                                 {{tr("Action")}, {tr("Decision")}, {tr("Policy")}},
-                                                 {-230, 110, 130}, tab),
+                                                 {{tr("Action")}, {tr("Decision")}, {tr("Policy")}}, tab),
                       1);
     decisions_->empty().set(u"lock"_s, tr("Loading…"), {}, {});
     return tab;
@@ -276,15 +262,13 @@ void IdentitiesPage::simulate() {
             const auto& matched = *result.matched_statements;
             const QString decision = qt(*result.eval_decision),
                           by = matched.empty() ? QString() : qt(*matched[0].source_policy_id);
-            lines->push_back({name,
-                              {{name.section(u':', 1), qint64(lines->size()), resource},
-                               {decision == "allowed"_L1        ? tr("✓ allowed")
-                                : decision == "explicitDeny"_L1 ? tr("explicit deny")
-                                                                : tr("implicit deny"),
-                                {},
-                                {},
-                                decision == "explicitDeny"_L1},
-                               {by, {}, by}}});
+            lines->push_back(
+                {name,
+                 {{name.section(u':', 1), qint64(lines->size()), resource},
+                  decision == "allowed"_L1        ? pillCell(tr("allowed"), style::colors().ok)
+                  : decision == "explicitDeny"_L1 ? pillCell(tr("explicit deny"), style::colors().bad)
+                                                  : pillCell(tr("implicit deny"), style::colors().neutral),
+                  {by, {}, by}}});
             if (lines->size() == actions_.size()) decisions_->set(*lines);
         });
     }
@@ -342,11 +326,9 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
     dialog->form().addRow(profile);
     if (endpoint_.isEmpty()) {
         auto* note =
-            new QLabel(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
-                          "the endpoint under AWS account to use it with the AWS CLI."),
-                       dialog);
-        note->setWordWrap(true);
-        style::setTone(note, style::Tone::muted);
+            makeNote(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
+                        "the endpoint under AWS account to use it with the AWS CLI."),
+                     dialog);
         dialog->form().addRow(note);
     }
     dialog->openWithAction(tr("Copy and close"), [profile] {

@@ -5,10 +5,6 @@
 #include "aws/types/sts.h"
 #include "ui/features/msk/account_page.h"
 
-class QLabel;
-class QLineEdit;
-class QTabWidget;
-
 namespace ui {
 
 class IdentitiesPage : public AccountPage {

@@ -92,7 +92,7 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
                            {tr("Target")},
                            {tr("Lag"), true},
                            {tr("Created")}},
-                          {-160, 170, 140, 140, 90, 100}, this);
+                          this);
     list_->empty().set(
         u"cloud"_s, tr("No replicators"),
         tr("A replicator continuously copies topics, ACLs and consumer group offsets from one "
@@ -106,7 +106,7 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     stateReason_->setTextFormat(Qt::PlainText);
     stateReason_->setWordWrap(true);
     column->addWidget(details_ = new TableCard(u"replicatorDetails"_s, tr("Replicator details"),
-                                               {{tr("Property")}, {tr("Value")}}, {220, -260}, this),
+                                               {{tr("Property")}, {tr("Value")}}, this),
                       3);
     connect(list_, &TableCard::selectionChanged, this, &ReplicatorsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
@@ -158,17 +158,18 @@ void ReplicatorsPage::showList() {
         lines.push_back(
             {key,
              {{qt(*it.replicator_name), {}, key},
-              {isStalled ? tr("%1, with a problem").arg(state) : state, {}, reason, !reason.isEmpty()},
+              pillCell(isStalled ? tr("%1, with a problem").arg(state) : state,
+                       isStalled ? style::colors().warning : *awsStateCell(*it.replicator_state).pill,
+                       reason),
               replicatorClusterCell(it, u"source"_s),
               replicatorClusterCell(it, u"target"_s),
               countCell(replicator.lag, tr("MessageLag: the offsets that have not been copied yet")),
               timeCell(it.creation_time->ms)}});
     }
     const bool createdIsListed = std::ranges::count(lines, createdArn_, &Line::key) > 0;
-    const QString first = lines.empty() ? QString() : lines.front().key;
     list_->set(std::move(lines));
     if (createdIsListed) list_->select(std::exchange(createdArn_, {}));
-    if (list_->key().isEmpty()) list_->select(first);
+    list_->ensureSelection();
     showSelected();
 }
 

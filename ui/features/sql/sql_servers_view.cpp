@@ -52,17 +52,18 @@ void SqlServersView::showServers(const api::ResponseBody& response) {
     const style::Colors& c = style::colors();
     std::vector<Line> lines;
     for (const api::SqlServerStatus& it : servers_)
-        lines.push_back({QString::number(lines.size()),
-                         {{qt(it.url)},
-                          {qt(it.az)},
-                          pillCell(qt(it.state),
-                                   !it.problem.empty()     ? c.bad
-                                   : it.state == "running" ? c.ok
-                                                           : c.info,
-                                   qt(it.problem)),
-                          {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
-                          countCell(it.restarts),
-                          idCell(it.pid > 0 ? it.pid : -1)}});
+        lines.push_back(
+            {QString::number(lines.size()),
+             {{qt(it.url)},
+              {qt(it.az)},
+              pillCell(qt(it.state),
+                       !it.problem.empty() || it.state == "failed" || it.state == "az-down" ? c.bad
+                       : it.state == "running"                                              ? c.ok
+                                                                                            : c.info,
+                       qt(it.problem)),
+              {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
+              countCell(it.restarts),
+              idCell(it.pid > 0 ? it.pid : -1)}});
     table_->set(std::move(lines));
     table_->ensureSelection();
     showLog();

@@ -4,23 +4,14 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_actions.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/features/storage/tier_lines.h"
 
 #include <QCheckBox>
 #include <QFormLayout>
-#include <QMenu>
 
 namespace ui {
 
@@ -31,16 +22,15 @@ namespace {
 /// The state is the volume's entry in the list of problems.
 Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
     using enum api::ProblemKind;
-    LineCell state{StoragePage::tr("Has space")};
+    LineCell state = pillCell(StoragePage::tr("Has space"), style::colors().ok);
     for (const api::Problem& it : Health::of(bridge).problems()) {
         if (it.kind != volume_full && it.kind != disk_full && it.kind != disk_nearly_full) continue;
         if (it.node != api::NodeRef{api::NodeKind::broker, broker.id}) continue;
         const ProblemText text = textOf(it, bridge.rows(), QDateTime::currentMSecsSinceEpoch());
-        state = {it.kind == disk_nearly_full ? StoragePage::tr("Nearly full")
-                                             : StoragePage::tr("Full: writes are refused"),
-                 {},
-                 text.title + u": "_s + text.detail,
-                 true};
+        const bool isFull = it.kind != disk_nearly_full;
+        state = pillCell(
+            isFull ? StoragePage::tr("Full: writes are refused") : StoragePage::tr("Nearly full"),
+            isFull ? style::colors().bad : style::colors().warning, text.title + u": "_s + text.detail);
     }
     const double share =
         static_cast<double>(broker.disk_used) / static_cast<double>(std::max<qint64>(1, broker.disk_size));
@@ -55,16 +45,16 @@ Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
 } // namespace
 
 StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    dashboardButton_ = makeButton(tr("Metrics"), "tieredDashboard", this,
-                                  [this] { cluster_.go(u"dashboards"_s, {u"tiered"_s}); });
-    style::setKind(dashboardButton_, "link"_L1);
-    faultsButton_ = makeButton(tr("Inject a fault…"), "remoteStoreFaults", this, [this] {
-        auto* menu = new QMenu(this);
-        fillMenu(*menu, cluster_, remoteStoreFaults(cluster_), window());
-        popUp(menu, faultsButton_->mapToGlobal(faultsButton_->rect().bottomLeft()));
+    dashboardButton_ = makeLinkButton(tr("Metrics"), "tieredDashboard", this,
+                                      [this] { cluster_.go(u"dashboards"_s, {u"tiered"_s}); });
+    faultsButton_ = new MenuButton(tr("Inject a fault"), "remoteStoreFaults", this, [this](QMenu& menu) {
+        fillMenu(menu, cluster_, remoteStoreFaults(cluster_), window());
     });
-    storeButton_ = makeButton({}, "chooseRemoteStore", this, [this] { chooseStore(); });
-    QVBoxLayout* column = beginPage(this, tr("Storage"), {}, {dashboardButton_, faultsButton_, storeButton_});
+    storeButton_ = makeButton(tr("Change store…"), "chooseRemoteStore", this, [this] { chooseStore(); });
+    switch_ = new FeatureSwitch(tr("Enable tiered storage"), "enableTieredStorage", {}, this);
+    connect(switch_, &FeatureSwitch::requested, this, &StoragePage::chooseStore);
+    QVBoxLayout* column =
+        beginPage(this, tr("Storage"), {switch_}, {dashboardButton_, faultsButton_, storeButton_});
     storeLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
     style::setTone(storeLabel_, style::Tone::muted);
     volumeLimit_ = makeVolumeLimitCheckBox(this);
@@ -73,11 +63,10 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
     volumes_ = new TableCard(
         u"storage-volumes"_s, tr("Volumes"),
         {{tr("Broker"), true}, {tr("Volume")}, {tr("Used"), true}, {tr("Size"), true}, {tr("Usage"), true}},
-        {70, -200, 100, 100, 100}, this);
+        this);
     column->addWidget(volumes_, 1);
     list_ = new TableCard(u"storage-topics"_s, tr("Tiers by topic"),
-                          withTierColumns({{tr("Topic")}, {tr("Local retention")}}),
-                          {-160, 130, 85, 85, 85, 100, 120}, this);
+                          withTierColumns({{tr("Topic")}, {tr("Local retention")}}), this);
     column->addWidget(list_, 2);
     connectSignals();
     showSettings();
@@ -88,9 +77,7 @@ void StoragePage::connectSignals() {
         volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays correct after an error.
         submitOrReport(cluster_, api::EnforceVolumeSize{on}, window());
     });
-    connect(&list_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        cluster_.go(u"topic"_s, {index.data(LinesModel::keyRole).toString(), u"storage"_s});
-    });
+    list_->onActivated([this](const QString& topic) { cluster_.go(u"topic"_s, {topic, u"storage"_s}); });
     connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
     refreshTimer_.setSingleShot(true);
     connect(&refreshTimer_, &QTimer::timeout, this, &StoragePage::refresh);
@@ -137,11 +124,14 @@ void StoragePage::showSettings() {
     } else {
         storeLabel_->setText(tr("Tiered storage is off: all records are on the brokers."));
     }
-    for (QWidget* button : {dashboardButton_, faultsButton_}) button->setVisible(store.has_value());
-    storeButton_->setText(store ? tr("Change store…") : tr("Enable tiered storage…"));
-    style::setKind(storeButton_, store ? ""_L1 : "primary"_L1);
-    enableUnless(storeButton_, pendingStore_ ? tr("A change of the remote store is in progress.") : QString(),
+    for (QWidget* button : {dashboardButton_, faultsButton_, storeButton_})
+        button->setVisible(store.has_value());
+    const QString busy = pendingStore_ ? tr("A change of the remote store is in progress.") : QString();
+    switch_->setState(store.has_value());
+    enableUnless(switch_->toggle(),
+                 store ? tr("As on MSK, tiered storage cannot be turned off again.") : busy,
                  u"remote.log.storage.system.enable"_s);
+    enableUnless(storeButton_, busy);
     enableUnless(volumeLimit_, notRunningReason(cluster_), volumeLimit_->accessibleDescription());
     volumeLimit_->setChecked(cluster_.layout().enforce_volume_size);
     if (pendingStore_) showProgress();
@@ -212,7 +202,7 @@ void addStoragePanes(PaneRegistry& registry) {
                           .keywords = u"tiered storage, remote store, copy lag, volumes"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"storage.enable"_s, StoragePage::tr("Enable tiered storage…"),
-                            u"change remote store, KIP-405"_s, {u"storage"_s, {}, u"chooseRemoteStore"_s}));
+                            u"remote store, KIP-405"_s, {u"storage"_s, {}, u"enableTieredStorage"_s}));
     registry.add(resourceAction(
         ResourceType::topic, u"topic.storage"_s, StoragePage::tr("Show topic storage"),
         u"tiering, enable tiering, disable tiering, remote.storage.enable, offload"_s, {u"storage"_s}));

@@ -2,20 +2,15 @@
 // The Storage page of a local cluster: its volumes, its remote store, the tiers of each topic, and whether
 // full volumes refuse writes. UI thread.
 
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
 
 #include <QPointer>
-#include <QTimer>
 
 class QCheckBox;
 class QDialog;
-class QLabel;
-class QPushButton;
 
 namespace ui {
-
-class Banner;
-class TableCard;
 
 class StoragePage : public Page {
     Q_OBJECT
@@ -36,6 +31,7 @@ private:
                 const std::function<void(const QString&)>& reportToDialog);
 
     ClusterContext& cluster_;
+    FeatureSwitch* switch_;
     QLabel* storeLabel_;
     QPushButton *dashboardButton_, *faultsButton_, *storeButton_;
     QCheckBox* volumeLimit_;

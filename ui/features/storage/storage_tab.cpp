@@ -3,12 +3,6 @@
 #include "api/analysis/tier_sizes.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/banner.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/storage/tier_bar.h"
 #include "ui/features/storage/tier_lines.h"
 #include "ui/features/storage/topic_tiering.h"
@@ -32,9 +26,7 @@ StorageTab::StorageTab(ClusterContext& cluster, const QString& topic, QWidget* p
     note_->setMinimumWidth(1); // A long path in an error must not widen the window.
     buildTable();
     QHBoxLayout* head = lineOf({retention_}, {editButton_, disableButton_});
-    head->setStretch(0, 100);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
+    QVBoxLayout* column = beginTab(this);
     column->addLayout(head);
     column->addWidget(banner_);
     column->addWidget(note_);
@@ -51,14 +43,13 @@ StorageTab::StorageTab(ClusterContext& cluster, const QString& topic, QWidget* p
 
 void StorageTab::buildTable() {
     list_ = new TableCard(u"topic-tiers"_s, tr("Tiers by partition"),
-                          withTierColumns({{tr("Partition"), true}, {tr("Offsets")}}),
-                          {70, -200, 80, 80, 80, 95, 115}, this);
+                          withTierColumns({{tr("Partition"), true}, {tr("Offsets")}}), this);
     DataTable& table = list_->table();
     table.setItemDelegateForColumn(1, new TierBarDelegate(&table));
+    table.setStretchColumn(1);
     table.verticalHeader()->setDefaultSectionSize(TierBarDelegate::rowHeight());
-    connect(&table, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        cluster_.go(u"xray"_s, {u"topic"_s, qt(topic_), index.data(LinesModel::keyRole).toString()});
-    });
+    list_->onActivated(
+        [this](const QString& partition) { cluster_.go(u"xray"_s, {u"topic"_s, qt(topic_), partition}); });
     connect(&list_->empty(), &EmptyState::triggered, this, &StorageTab::edit);
 }
 

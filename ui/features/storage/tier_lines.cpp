@@ -32,12 +32,15 @@ LineCell localRetentionCell(const api::TopicRow& topic) {
 
 LineCell tierStateCell(const TierTotals& totals) {
     const api::RemoteLogState& remote = totals.remote;
-    if (!remote.segment_error.empty()) return {TierLines::tr("Damaged"), {}, totals.error(), true};
-    if (!remote.store_error.empty()) return {TierLines::tr("Store failing"), {}, totals.error(), true};
-    if (totals.offline) return {TierLines::tr("No leader"), {}, {}, true};
-    if (remote.copy_disabled) return {TierLines::tr("Copy disabled"), {}, u"remote.log.copy.disable=true"_s};
-    if (remote.copy_lag_segments > 0) return {TierLines::tr("Copying")};
-    return {remote.segments > 0 ? TierLines::tr("Up to date") : TierLines::tr("Nothing to copy")};
+    const style::Colors& c = style::colors();
+    if (!remote.segment_error.empty()) return pillCell(TierLines::tr("Damaged"), c.bad, totals.error());
+    if (!remote.store_error.empty()) return pillCell(TierLines::tr("Store failing"), c.bad, totals.error());
+    if (totals.offline) return pillCell(TierLines::tr("No leader"), c.bad);
+    if (remote.copy_disabled)
+        return pillCell(TierLines::tr("Copy disabled"), c.neutral, u"remote.log.copy.disable=true"_s);
+    if (remote.copy_lag_segments > 0) return pillCell(TierLines::tr("Copying"), c.info);
+    return pillCell(remote.segments > 0 ? TierLines::tr("Up to date") : TierLines::tr("Nothing to copy"),
+                    c.ok);
 }
 
 Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
@@ -54,9 +57,9 @@ Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
         TierLines::tr("Closed segments that are not copied yet: %1")
             .arg(format::number(remote.copy_lag_segments)));
     add(format::byteRate(remote.fetch_bytes_rate), remote.fetch_bytes_rate, u"RemoteFetchBytesPerSec"_s);
-    line.cells.push_back(isTiered
-                             ? tierStateCell(totals)
-                             : LineCell{TierLines::tr("Not tiered"), {}, u"remote.storage.enable=false"_s});
+    line.cells.push_back(isTiered ? tierStateCell(totals)
+                                  : pillCell(TierLines::tr("Not tiered"), style::colors().neutral,
+                                             u"remote.storage.enable=false"_s));
     return line;
 }
 
