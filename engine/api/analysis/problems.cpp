@@ -1,5 +1,7 @@
 #include "api/analysis/problems.h"
 
+#include "api/analysis/figures.h"
+
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -142,12 +144,10 @@ void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state
 void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
     for (const auto& [key, row] : rows.brokers) {
         const NodeRef node{NodeKind::broker, key.id};
-        const double used =
-            row.disk_size > 0 ? static_cast<double>(row.disk_used) / static_cast<double>(row.disk_size) : 0;
         add_node(rows, node, ProblemKind::broker_lost, problems);
         if (row.volume_full)
             problems.push_back({.kind = ProblemKind::volume_full, .severity = Severity::bad, .node = node});
-        add_disk_problem(rows, node, row.disk, row.volume_full ? 0 : used, problems);
+        add_disk_problem(rows, node, row.disk, row.volume_full ? 0 : disk_usage(row), problems);
     }
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};

@@ -1,5 +1,6 @@
 #include "ui/features/canvas/node_card.h"
 
+#include "api/analysis/figures.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/tabular.h"
@@ -37,10 +38,6 @@ std::optional<double> rateIf(bool isMeasured, double rate) {
 
 QString cardRateText(std::optional<double> rate) {
     return rate ? format::byteRate(*rate) : QString(format::none);
-}
-
-double diskFraction(const api::BrokerRow& row) {
-    return row.disk_size > 0 ? static_cast<double>(row.disk_used) / static_cast<double>(row.disk_size) : 0;
 }
 
 } // namespace
@@ -215,7 +212,7 @@ QString BrokerCard::diskText(bool isShort) const {
                        (row_.state != api::NodeState::offline || row_.disk_used > 0 || row_.replicas > 0);
     const QString used = known ? format::bytes(row_.disk_used) : QString(format::none);
     if (row_.disk_size <= 0) return tr("disk %1").arg(used);
-    return isShort ? tr("disk %1").arg(format::percent(diskFraction(row_)))
+    return isShort ? tr("disk %1").arg(format::percent(api::disk_usage(row_)))
                    : tr("disk %1 of %2").arg(used, format::bytes(row_.disk_size));
 }
 
@@ -247,7 +244,7 @@ void BrokerCard::paintCardFooter(QPainter& painter, const QRectF& rect) {
     if (firstWidth + secondWidth + diskWidth + 28 < rect.width())
         style::drawTabular(painter, line.adjusted(firstWidth + 14, 0, 0, 0), Qt::AlignLeft, second);
     if (row_.disk_size <= 0) return;
-    const double full = diskFraction(row_);
+    const double full = api::disk_usage(row_);
     const QColor color = full > 0.95   ? c.bad.shape
                          : full > 0.85 ? c.warning.shape
                                        : style::azColors(style::azIndex(row_.az)).line;

@@ -361,9 +361,9 @@ void HomePage::refreshTotals() {
     if (!cluster_.isExternal()) diskChart_->setNote(running ? forecastText(forecast) : QString());
     statStrip_->set(storage, t.known ? format::percent(full) : QString(format::none),
                     isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
-                    full > 0.95   ? style::Tone::bad
-                    : full > 0.85 ? style::Tone::warning
-                                  : style::Tone::normal,
+                    full > 0.95 || forecast.outcome == api::DiskForecast::Outcome::full ? style::Tone::bad
+                    : full > 0.85                                                       ? style::Tone::warning
+                                                                                        : style::Tone::normal,
                     tr("%1 of %2 used. The forecast uses the produce rate of the last minutes and each "
                        "topic's retention.")
                         .arg(format::bytes(t.used), format::bytes(t.size)));

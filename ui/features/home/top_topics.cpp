@@ -1,5 +1,6 @@
 #include "ui/features/home/top_topics.h"
 
+#include "api/analysis/figures.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/tabular.h"
@@ -25,15 +26,13 @@ public:
         setAttribute(Qt::WA_Hover);
     }
 
-    void set(const api::TopicRow& row, double largest) {
+    void set(const api::TopicRow& row, bool isUpperBound, double largest) {
         name_ = qt(row.name);
         setText(readableName(row.name));
         rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
                 : row.records == 1
                     ? TopTopics::tr("1 record")
-                    : (row.records == 0 || row.cleanup_policy.find("compact") == std::string::npos
-                           ? TopTopics::tr("%1 records")
-                           : TopTopics::tr("at most %1 records"))
+                    : (isUpperBound ? TopTopics::tr("at most %1 records") : TopTopics::tr("%1 records"))
                           .arg(format::shortNumber(static_cast<double>(row.records)));
         barFraction_ = largest > 0 ? row.records_in_rate / largest : 0;
         setAccessibleName(text() + u", "_s + rate_);
@@ -101,7 +100,9 @@ void TopTopics::refresh() {
     const double largest = rows.empty() ? 0 : rows.front()->records_in_rate;
     for (std::size_t i = 0; i < lines_.size(); ++i) {
         lines_[i]->setVisible(i < shown);
-        if (i < shown) lines_[i]->set(*rows[i], largest);
+        if (i < shown)
+            lines_[i]->set(*rows[i], api::is_record_count_upper_bound(cluster_.bridge().rows(), *rows[i]),
+                           largest);
     }
 }
 

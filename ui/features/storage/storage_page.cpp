@@ -1,5 +1,6 @@
 #include "ui/features/storage/storage_page.h"
 
+#include "api/analysis/figures.h"
 #include "api/commands/storage_commands.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
@@ -32,8 +33,7 @@ Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
             isFull ? StoragePage::tr("Full: writes are refused") : StoragePage::tr("Nearly full"),
             isFull ? style::colors().bad : style::colors().warning, text.title + u": "_s + text.detail);
     }
-    const double share =
-        static_cast<double>(broker.disk_used) / static_cast<double>(std::max<qint64>(1, broker.disk_size));
+    const double share = api::disk_usage(broker);
     return {format::id(broker.id),
             {idCell(broker.id),
              state,

@@ -1,5 +1,6 @@
 #include "ui/features/topics/topic_pane.h"
 
+#include "api/analysis/figures.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -110,9 +111,7 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
                   : tr("%1 records")
                         .arg(it.records < 100'000 ? format::number(it.records)
                                                   : format::shortNumber(static_cast<double>(it.records))));
-    // The count is based on offsets, and compaction and transactions leave gaps.
-    if (it.records > 1 && (it.cleanup_policy.find("compact") != std::string::npos ||
-                           cluster_.bridge().topics().contains({"__transaction_state"})))
+    if (api::is_record_count_upper_bound(cluster_.bridge().rows(), it))
         parts.last() = tr("at most %1").arg(parts.last());
     if (!isKnown(cluster_.bridge().cluster(), api::DataKind::offsets)) parts.removeLast();
     if (isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))

@@ -1,5 +1,6 @@
 #include "ui/features/topics/topics_model.h"
 
+#include "api/analysis/figures.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/quantity.h"
@@ -132,11 +133,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
     case partitions:
         return format::number(row.partitions);
     case records:
-        // The count is based on offsets, and compaction and transactions leave gaps.
-        return (row.records > 1 && (row.cleanup_policy.find("compact") != std::string::npos ||
-                                    bridge_.topics().contains({"__transaction_state"}))
-                    ? QStringLiteral("≤ ")
-                    : QString()) +
+        return (api::is_record_count_upper_bound(bridge_.rows(), row) ? QStringLiteral("≤ ") : QString()) +
                format::number(row.records);
     case size:
         return format::bytes(row.size) +
@@ -160,10 +157,8 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     case name:
         return row.internal ? tr("Internal topic %1").arg(qt(row.name)) : QString();
     case records:
-        return row.cleanup_policy.find("compact") == std::string::npos
-                   ? QString()
-                   : tr("High watermark minus log start offset: at most this many, since compaction removes "
-                        "some.");
+        if (!api::is_record_count_upper_bound(bridge_.rows(), row)) return {};
+        return tr("High watermark minus log start offset. Compaction and transaction markers leave gaps.");
     case size:
         return row.remote_storage ? tr("The local size counts every replica. The remote store has one copy.")
                                   : QString();
