@@ -38,7 +38,7 @@ std::vector<Metric> default_metrics() {
         {"MemoryCached", level, broker, bytes, "Page cache of this machine."},
         {"SwapUsed", level, broker, bytes, "Swap in use on this machine."},
         {"SwapFree", level, broker, bytes, "Free swap of this machine."},
-        {"KafkaDataLogsDiskUsed", level, broker, percent, "Size of the broker's log segments, relative to its storage or the space left on the file system; 100 while the disk is full."},
+        {"KafkaDataLogsDiskUsed", level, broker, percent, "Size of the broker's log segments, relative to its storage, or to the file system if that is nearly full; 100 while the disk is full."},
         {"RootDiskUsed", level, broker, percent, "Usage of the file system that holds the data folder."},
         {"SumOffsetLag", level, group, count, "The group's lag on a topic, summed over its partitions."},
         {"MaxOffsetLag", level, group, count, "The lag of the partition that is furthest behind."},

@@ -154,10 +154,12 @@ public:
         const auto percent = [](std::int64_t part, std::int64_t whole) {
             return 100 * static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
         };
-        add("KafkaDataLogsDiskUsed",
-            row.disk == api::DiskState::full || row.volume_full
-                ? 100
-                : percent(broker_.size, std::min(row.disk_size, broker_.size + machine.disk_free / brokers)));
+        // The file system may have less room than the volume. That counts only when the alarm has to warn.
+        const double of_volume = percent(broker_.size, row.disk_size),
+                     of_file_system = percent(broker_.size, broker_.size + machine.disk_free / brokers);
+        add("KafkaDataLogsDiskUsed", row.disk == api::DiskState::full || row.volume_full
+                                         ? 100
+                                         : std::max(of_volume, of_file_system >= 80 ? of_file_system : 0));
         add("RootDiskUsed", percent(machine.disk_used, machine.disk_used + machine.disk_free));
         const double reading = broker_[Counter::read_ns].rate / ns_per_s,
                      writing = broker_[Counter::write_ns].rate / ns_per_s;

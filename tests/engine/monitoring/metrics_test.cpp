@@ -146,6 +146,17 @@ private slots:
         QCOMPARE(value_of(aggregator, "LeaderCount"), 1);
     }
 
+    void disk_usage_is_relative_to_the_volume_until_the_file_system_is_nearly_full() {
+        for (const auto& [free, percent] : {std::pair(900, 1), {10, 90}}) {
+            metrics::MetricsAggregator aggregator;
+            metrics::Sample sample = partition_leader_sample(0, 0);
+            sample.replicas[0].second->size = 90;
+            aggregator.take(sample);
+            aggregator.tick({.brokers = {{.id = 1, .disk_size = 9000}}}, {.disk_free = free});
+            QCOMPARE(value_of(aggregator, "KafkaDataLogsDiskUsed"), percent);
+        }
+    }
+
     void the_lag_does_not_drop_while_no_broker_reports_that_it_leads() {
         metrics::MetricsAggregator aggregator;
         metrics::Sample resigned = partition_leader_sample(1000, 0);
