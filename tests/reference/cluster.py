@@ -1,7 +1,8 @@
 #!/usr/bin/python3 -B
-"""cluster.py ACCOUNT: creates the reference cluster in the account of a running window, and runs its clients.
+"""cluster.py ACCOUNT [--no-components]: creates the reference cluster in the account of a running window, and runs its clients.
 
 The cluster has every feature, 30 topics with long names, a failing connector, a lagging group and a denied producer.
+--no-components leaves out Connect, SQL and Firehose, which need downloads.
 The clients are librdkafka's, in this process. When everything runs, the script prints a line of JSON with the cluster's
 document and data folder. It then reads commands from standard input, answers each with a line of JSON, and ends with that input:
 
@@ -174,6 +175,12 @@ def create_resources(ctl):
     return json.loads(ctl('schema', 'get', f'{ORDERS}-value', '-o', 'json'))['id']
 
 
+def create_mapping(account):
+    in_account = '--account', account
+    ripariumctl('function', 'add', 'notify-customer', '--command', 'cat > /dev/null', *in_account)
+    ripariumctl('mapping', 'create', 'notify-customer', PAYMENTS, '--cluster', NAME, '--window', '2s', *in_account)
+
+
 def create_pipelines(ctl, account):
     ctl('connect', 'enable')
     ctl('sql', 'enable')
@@ -184,13 +191,10 @@ def create_pipelines(ctl, account):
         config = {'connector.class': 'FileStreamSink', 'topics': topic, 'file': os.devnull, 'value.converter': converter,
                   'value.converter.schemas.enable': 'false', 'key.converter': 'org.apache.kafka.connect.storage.StringConverter'}
         ctl('connector', 'create', name, *(f'--config={key}={value}' for key, value in config.items()))
-    in_account = '--account', account
-    ripariumctl('function', 'add', 'notify-customer', '--command', 'cat > /dev/null', *in_account)
-    ripariumctl('mapping', 'create', 'notify-customer', PAYMENTS, '--cluster', NAME, '--window', '2s', *in_account)
     s3 = boto3.client('s3', 'us-east-1', endpoint_url=ENDPOINT, aws_access_key_id='any', aws_secret_access_key='any')
     s3.create_bucket(Bucket='commerce-data-lake')
     ripariumctl('firehose', 'create', 'clickstream-to-data-lake', '--cluster', NAME, '--topic', CLICKS, '--bucket', 'commerce-data-lake',
-                '--buffer-interval', '30s', *in_account)
+                '--buffer-interval', '30s', '--account', account)
 
 
 def serve_commands(clients):
@@ -216,7 +220,10 @@ def main():
 
     bootstrap = create_cluster()
     schema_id = create_resources(ctl)
-    create_pipelines(ctl, account)
+    create_mapping(account)
+    has_components = '--no-components' not in sys.argv
+    if has_components:
+        create_pipelines(ctl, account)
     clients = [Producer(bootstrap, 'order-service', ORDERS, 30, lambda number: order(schema_id, number)),
                Producer(bootstrap, 'payment-gateway', PAYMENTS, 10, payment),
                Producer(bootstrap, 'clickstream-collector', CLICKS, 20, click),
@@ -227,7 +234,8 @@ def main():
     for client in clients:
         client.start()
     until(lambda: all(sum(client.counts.values()) for client in clients), 'every client is active')
-    until(lambda: 'FAILED' in ctl('connector', 'list'), 'the connector fails', 120)
+    if has_components:
+        until(lambda: 'FAILED' in ctl('connector', 'list'), 'the connector fails', 120)
     print(json.dumps({'document': str(data_dir.with_suffix('.riparium')), 'data_dir': str(data_dir), 'bootstrap': bootstrap}), flush=True)
     serve_commands(clients)
     os._exit(0)  # librdkafka would wait for brokers that may be gone.

@@ -17,7 +17,7 @@ namespace support {
 
 using namespace Qt::StringLiterals;
 
-ReferenceWindow::ReferenceWindow() {
+ReferenceWindow::ReferenceWindow(bool withComponents) {
     for (const char* variable : {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"})
         qputenv(variable, home_.path().toLocal8Bit());
     qputenv("XDG_CACHE_HOME", RIPARIUM_SOURCE_DIR "/build/registries/components");
@@ -41,8 +41,9 @@ ReferenceWindow::ReferenceWindow() {
     window_->show();
     window_->openClusters().account().call(
         aws::riparium::GetAccount(), window_.get(),
-        [this, account](const auto&) {
-            script_.start(QStringLiteral(RIPARIUM_SOURCE_DIR "/tests/reference/cluster.py"), {account});
+        [this, account, withComponents](const auto&) {
+            script_.start(QStringLiteral(RIPARIUM_SOURCE_DIR "/tests/reference/cluster.py"),
+                          withComponents ? QStringList{account} : QStringList{account, u"--no-components"_s});
         },
         [](const QString& why) { qFatal("Cannot open the account: %s", qPrintable(why)); });
     if (!QTest::qWaitFor([this] { return script_.state() == QProcess::Running; }, 60'000))

@@ -15,7 +15,8 @@ class ReferenceWindow {
 public:
     /// Returns when the cluster and its clients run. Points the XDG variables and the settings of this
     /// process at a temporary folder. Throws std::runtime_error with the script's output if it fails.
-    ReferenceWindow();
+    /// Without components, the cluster lacks Connect, SQL and Firehose, and needs no download.
+    explicit ReferenceWindow(bool withComponents = true);
     ~ReferenceWindow();
 
     ui::MainWindow& window() { return *window_; }

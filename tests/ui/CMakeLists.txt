@@ -75,3 +75,8 @@ set_tests_properties(ui/readable_second_font PROPERTIES LABELS slow TIMEOUT 1200
                      "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;RIPARIUM_SECOND_FONT=1;QTEST_FUNCTION_TIMEOUT=1200000")
 # Each of these takes minutes (decision 0057).
 set_tests_properties(ui/readable ui/monkey PROPERTIES LABELS slow)
+
+# The same comparison as ui/numbers, on the reference cluster with Connect, SQL and Firehose.
+riparium_cluster_test(ui/numbers_with_components "$<TARGET_FILE:ui_tests>" numbers)
+set_tests_properties(ui/numbers_with_components PROPERTIES LABELS slow TIMEOUT 1800 FIXTURES_REQUIRED interop_dependencies ENVIRONMENT
+                     "QT_QPA_PLATFORM=offscreen;RIPARIUM_FULL_REFERENCE=1;QTEST_FUNCTION_TIMEOUT=1800000")
