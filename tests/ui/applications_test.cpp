@@ -6,9 +6,8 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/canvas/load_generator_chips.h"
-#include "ui/features/load_generators/consumers_dialog.h"
 #include "ui/features/load_generators/load_generator_actions.h"
-#include "ui/features/load_generators/producer_dialog.h"
+#include "ui/features/load_generators/start_dialog.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -94,13 +93,12 @@ private slots:
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 6, 0);
         f.settle();
-        ui::ProducerDialog dialog(f.cluster, &f.window());
-        dialog.show();
-        const auto boxes = dialog.findChildren<QSpinBox*>();
+        const QPointer dialog = ui::promptStartProducer(&f.cluster, &f.window());
+        const auto boxes = dialog->findChildren<QSpinBox*>();
         QVERIFY(boxes.size() >= 3);
         boxes[0]->setValue(250);
         boxes[1]->setValue(10);
-        QPushButton* start = f.button(&dialog, u"Start"_s);
+        QPushButton* start = f.button(dialog, u"Start"_s);
         QVERIFY(start && !start->isEnabled() && start->toolTip().contains(u"32"_s));
         boxes[1]->setValue(512);
         QVERIFY(start->isEnabled());
@@ -113,22 +111,21 @@ private slots:
         QCOMPARE(plan.rate, 250);
         QCOMPARE(plan.size, 512);
         QCOMPARE(plan.delivery, api::Delivery::idempotent);
-        QVERIFY(!dialog.isVisible());
+        QVERIFY(!dialog || !dialog->isVisible());
         QCOMPARE(f.window().navigator().current().page, u"applications"_s);
     }
     void consumers_share_the_settings_and_errors_appear_in_the_dialog() {
         LoadGeneratorFixture f;
-        ui::ConsumersDialog dialog(f.cluster, &f.window());
-        dialog.show();
-        QPushButton* start = f.button(&dialog, u"Start"_s);
+        const QPointer dialog = ui::promptStartConsumers(&f.cluster, &f.window());
+        QPushButton* start = f.button(dialog, u"Start"_s);
         QVERIFY(!start->isEnabled());
-        dialog.findChild<QComboBox*>()->setEditText(u"orders, clicks"_s);
+        dialog->findChild<QComboBox*>()->setEditText(u"orders, clicks"_s);
         QVERIFY(start->isEnabled());
         f.session().fail_next("There are 100 already: remove some that have ended.");
         start->click();
         f.settle();
-        QVERIFY(dialog.isVisible());
-        QVERIFY(f.visibleText(&dialog).contains(u"100 already"_s));
+        QVERIFY(dialog->isVisible());
+        QVERIFY(f.visibleText(dialog).contains(u"100 already"_s));
         const auto plan = std::get<api::ConsumerPlan>(f.sent<api::StartLoadGenerators>()[0].plan);
         QVERIFY((plan.topics == std::vector<std::string>{"orders", "clicks"}));
     }

@@ -143,7 +143,7 @@ private slots:
         fillIn(u"own"_s);
         QVERIFY(press(u"applyConfiguration"_s));
         QVERIFY(soon([&] { return showsText(u"starts a rolling restart"_s); }));
-        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
+        QVERIFY(press(u"submit"_s));
         QVERIFY(soon(
             [&] { return fact(u"provisioned.currentBrokerSoftwareInfo.configurationRevision"_s) == 1; }));
         window_->currentCluster()->go(u"msk"_s, {u"export"_s});
@@ -277,7 +277,7 @@ private slots:
         QVERIFY(soon([&] { return seen<QLabel>(u"pipelineProblem"_s); }));
         QVERIFY(press(u"inspectBatch"_s) && press(u"replayBatch"_s));
         QVERIFY(soon([&] { return showsText(u"The replay failed"_s); }));
-        QVERIFY(press(u"closeBatch"_s) && press(u"editFunction"_s));
+        QVERIFY(press(u"dismiss"_s) && press(u"editFunction"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"functionLocation"_s)->text() == "exit 3"_L1; }));
         seen<QLineEdit>(u"functionLocation"_s)->setText(u"true"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);

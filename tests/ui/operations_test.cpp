@@ -6,10 +6,8 @@
 
 #include <QComboBox>
 #include <QDateTime>
-#include <QInputDialog>
 #include <QLabel>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QToolButton>
@@ -146,11 +144,11 @@ private slots:
         QVERIFY(std::ranges::count(f.find<QMenu>("canvasMenu")->actions(), false, &QAction::isSeparator) <=
                 12);
         grow->trigger();
-        auto* dialog = f.find<QInputDialog>("growStorage");
+        auto* dialog = f.find<ui::DialogFrame>("growStorage");
         QVERIFY(dialog);
-        QCOMPARE(dialog->intMinimum(), 11);
-        dialog->setIntValue(64);
-        dialog->accept();
+        QCOMPARE(dialog->findChild<QSpinBox*>()->minimum(), 11);
+        dialog->findChild<QSpinBox*>()->setValue(64);
+        dialog->submit();
         const auto submittedRequest = f.session().commands().back().get<api::GrowStorage>();
         QCOMPARE(submittedRequest.broker, 2);
         QCOMPARE(submittedRequest.storage_bytes, std::int64_t{64} << 30);

@@ -69,8 +69,7 @@ private slots:
     }
     void a_quota_is_set_for_the_entered_entity() {
         rig::Context context;
-        ui::QuotaDialog dialog(*context.cluster, {});
-        dialog.show();
+        QWidget& dialog = *ui::editQuota(*context.cluster, {}, nullptr);
         auto* save = rig::button(dialog, u"Save"_s);
         QVERIFY(!save->isEnabled());
         field(dialog, u"Name"_s)->setText(u"billing"_s);
@@ -101,9 +100,8 @@ private slots:
     }
     void editing_a_quota_sends_only_the_changes() {
         rig::Context context;
-        ui::QuotaDialog dialog(*context.cluster,
-                               {billing, {{"producer_byte_rate", 1e6}, {"consumer_byte_rate", 2e6}}});
-        dialog.show();
+        QWidget& dialog = *ui::editQuota(
+            *context.cluster, {billing, {{"producer_byte_rate", 1e6}, {"consumer_byte_rate", 2e6}}}, nullptr);
         field(dialog, u"Produce"_s)->clear();
         rig::button(dialog, u"Save"_s)->click();
         const auto sent = context.sent<api::AlterQuota>();

@@ -140,8 +140,8 @@ private slots:
     }
     void deleting_shows_the_data_loss_and_requires_the_name() {
         Context context;
-        ui::DeleteTopicDialog dialog(*context.cluster, context.cluster->bridge().topics().at({"orders"}));
-        dialog.show();
+        QWidget& dialog = *ui::promptDeleteTopic(*context.cluster,
+                                                 context.cluster->bridge().topics().at({"orders"}), nullptr);
         bool reported = false;
         for (const QLabel* label : dialog.findChildren<QLabel*>())
             reported = reported || (label->text().contains(QStringLiteral("6 partitions")) &&
@@ -156,8 +156,8 @@ private slots:
     }
     void a_topic_without_records_is_deleted_without_typing() {
         Context context;
-        ui::DeleteTopicDialog dialog(*context.cluster, context.cluster->bridge().topics().at({"empty"}));
-        dialog.show();
+        QWidget& dialog = *ui::promptDeleteTopic(*context.cluster,
+                                                 context.cluster->bridge().topics().at({"empty"}), nullptr);
         QVERIFY(!dialog.findChild<QLineEdit*>());
         QTest::mouseClick(button(dialog, QStringLiteral("Delete topic")), Qt::LeftButton);
         QCOMPARE(context.sent<api::DeleteTopic>().size(), std::size_t{1});

@@ -82,7 +82,7 @@ private slots:
         QVERIFY(f.says("Kafka Connect is not installed"));
         f.cluster.run(u"connector.addPlugin"_s);
         f.enter("pluginSource", u" org.example:sink:1 "_s);
-        QCOMPARE(f.find<QLabel>("installStatus")->text(), u"org.example:sink:1 was not found."_s);
+        QCOMPARE(f.find<QLabel>("dialogError")->text(), u"org.example:sink:1 was not found."_s);
     }
     void an_installation_shows_its_progress_and_ends_with_its_dialog() {
         rig::Context it;

@@ -201,7 +201,7 @@ private slots:
     }
     void the_schemas_topic_is_guarded() {
         SchemasFixture f;
-        const ui::DeleteTopicDialog dialog(f.cluster, rig::topic("_schemas"), nullptr);
+        const QWidget& dialog = *ui::promptDeleteTopic(f.cluster, rig::topic("_schemas"), nullptr);
         QVERIFY(dialog.findChild<QLineEdit*>());
         const auto endangers = [](const char* topic, std::optional<std::string> policy) {
             return api::endangers_schemas(

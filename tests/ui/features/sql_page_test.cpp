@@ -216,8 +216,7 @@ private slots:
     }
     void deleting_the_command_topic_warns() {
         SqlFixture f;
-        ui::DeleteTopicDialog dialog(f.cluster, {"_confluent-ksql-default__command_topic"}, &f.window());
-        dialog.show();
+        ui::promptDeleteTopic(f.cluster, {"_confluent-ksql-default__command_topic"}, &f.window());
         QVERIFY(f.says("SQL servers store their statements") && f.says("to confirm"));
     }
     void a_warning_has_its_position_in_the_editor() {

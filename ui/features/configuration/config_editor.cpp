@@ -4,7 +4,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/configuration/config_delegate.h"
@@ -13,7 +13,6 @@
 #include "ui/features/schemas/registry_access.h"
 
 #include <QClipboard>
-#include <QDialog>
 #include <QGuiApplication>
 #include <QListWidget>
 #include <QStyle>
@@ -246,11 +245,10 @@ QString ConfigEditor::warning() const {
 
 void ConfigEditor::review() {
     if (!saveDisabledReason().isEmpty()) return;
-    auto* dialog = new QDialog(window());
     const auto count = static_cast<qint64>(model_.changes().size());
-    auto* column = beginDialog(
-        dialog, count == 1 ? tr("Save 1 change?") : tr("Save %1 changes?").arg(format::number(count)),
-        warning());
+    auto* dialog =
+        new DialogFrame(count == 1 ? tr("Save 1 change?") : tr("Save %1 changes?").arg(format::number(count)),
+                        warning(), window());
     auto* lines = new LinesModel({{tr("Key")}, {tr("Current")}, {tr("New")}}, dialog);
     std::vector<Line> all;
     for (const auto& [name, value] : model_.changes()) {
@@ -267,15 +265,14 @@ void ConfigEditor::review() {
     auto* table = new DataTable(QString(), dialog);
     table->setAccessibleName(tr("Changes"));
     table->setUp(lines, false);
-    table->setMinimumSize(560, 120);
-    column->addWidget(table, 1);
-    endDialog(dialog, tr("Save"), "primary"_L1, [this, dialog] {
+    table->setMinimumSize(560, 180);
+    dialog->body().addWidget(table, 1);
+    dialog->openWithAction(cluster_, tr("Save"), [this, dialog] {
         dialog->accept();
         confirmIfDestructive(model_.changes(), [this] {
             if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
         });
     });
-    openDialog(cluster_, dialog);
 }
 
 void ConfigEditor::confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then) {

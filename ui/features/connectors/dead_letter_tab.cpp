@@ -1,7 +1,7 @@
 #include "ui/features/connectors/dead_letter_tab.h"
 
 #include "ui/core/models/record_text.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
@@ -39,8 +39,8 @@ bool usesDeadLetterQueue(const api::ConnectorStatus& connector) {
 }
 
 void promptDeadLetterQueue(ClusterContext& cluster, QWidget* owner, const api::ConnectorStatus& connector) {
-    auto* dialog = new FormDialog(
-        cluster, DeadLetterTab::tr("Add a dead letter queue"),
+    auto* dialog = new DialogFrame(
+        DeadLetterTab::tr("Add a dead letter queue"),
         DeadLetterTab::tr("Sets errors.tolerance=all and restarts the tasks. Records that cannot be "
                           "converted or transformed then go to this topic, with the error in their headers."),
         owner->window());
@@ -48,16 +48,15 @@ void promptDeadLetterQueue(ClusterContext& cluster, QWidget* owner, const api::C
         connector.dead_letter_topic.empty()
             ? qt(connector.ref.name).replace(QRegularExpression(u"[^\\w.-]"_s), u"-"_s) + u".dlq"_s
             : qt(connector.dead_letter_topic);
-    QLineEdit* topic = dialog->addLine(DeadLetterTab::tr("Topic"), proposal, {});
-    dialog->openWithAsyncAction(
-        DeadLetterTab::tr("Add queue"), "primary"_L1, [=, &cluster](const ConnectCallback& done) {
-            const std::string name = topic->text().trimmed().toStdString();
-            // Without a topic, Connect would drop the records silently.
-            if (name.empty()) return done(DeadLetterTab::tr("Enter a topic name."));
-            updateConnector(cluster, connector,
-                            withDeadLetterQueue(connector.config, name, cluster.bridge().brokers().size()),
-                            dialog, done);
-        });
+    QLineEdit* topic = dialog->form().addLine(DeadLetterTab::tr("Topic"), proposal);
+    // Without a topic, Connect would drop the records silently.
+    dialog->form().require(topic, DeadLetterTab::tr("Enter a topic name."));
+    dialog->openWithAction(cluster, DeadLetterTab::tr("Add queue"), [=, &cluster] {
+        const std::string name = topic->text().trimmed().toStdString();
+        updateConnector(cluster, connector,
+                        withDeadLetterQueue(connector.config, name, cluster.bridge().brokers().size()),
+                        dialog, dialog->beginWork());
+    });
 }
 
 DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {

@@ -3,7 +3,7 @@
 #include "base/json/members.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
@@ -122,18 +122,18 @@ void OffsetsTab::edit() {
     const QString effect = tr("The connector stops, and then continues from the new offset of %1. It may "
                               "repeat or skip records.")
                                .arg(line.cells[0].text);
-    auto* dialog = new FormDialog(cluster_, tr("Edit offset"), effect, this);
-    QLineEdit* field = dialog->addLine(tr("Offset"), line.cells[1].text, {});
+    auto* dialog = new DialogFrame(tr("Edit offset"), effect, this);
+    QLineEdit* field = dialog->form().addLine(tr("Offset"), line.cells[1].text);
     field->setObjectName(u"newConnectorOffset"_s);
-    connect(dialog, &QDialog::accepted, this, [this, field, effect, ref = connector_.ref, before = *found] {
-        if (const auto offset = editedOffset(before, field->text()))
-            confirmDeletionInProduction(cluster_, this,
-                                        {qt(ref.name), tr("Edit offset"), effect, tr("Set offset")},
-                                        [this, ref, offset] { alter({ref, {*offset}}); });
-    });
-    dialog->openWithAction(tr("Set offset"), [field, before = *found] {
+    dialog->form().addRule(field, [field, before = *found] {
         if (editedOffset(before, field->text())) return QString();
         return sinkPosition(before) ? tr("Enter a whole number of 0 or more.") : tr("Enter a JSON object.");
+    });
+    dialog->openWithAction(cluster_, tr("Set offset"), [=, this, ref = connector_.ref, before = *found] {
+        dialog->accept();
+        confirmDeletionInProduction(
+            cluster_, this, {qt(ref.name), tr("Edit offset"), effect, tr("Set offset")},
+            [this, ref, offset = *editedOffset(before, field->text())] { alter({ref, {offset}}); });
     });
 }
 

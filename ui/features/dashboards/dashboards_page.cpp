@@ -4,8 +4,7 @@
 #include "metrics/exposition.h"
 #include "metrics/external_metrics.h"
 #include "ui/core/models/metric_text.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/metric_fields.h"
@@ -204,16 +203,18 @@ void DashboardsPage::saveAndShow(metrics::Dashboard board) {
 }
 
 void DashboardsPage::promptForName(metrics::Dashboard board) {
-    auto* dialog = new FormDialog(cluster_, tr("Name the dashboard"),
-                                  tr("Custom dashboards are available for all clusters."), window());
-    QLineEdit* name = dialog->addLine(tr("Name"), qt(board.name), tr("Orders at a glance"));
-    dialog->openWithAction(tr("Save"), [this, name, board]() mutable {
+    auto* dialog = new DialogFrame(tr("Name the dashboard"),
+                                   tr("Custom dashboards are available for all clusters."), window());
+    QLineEdit* name = dialog->form().addLine(tr("Name"), qt(board.name), tr("Orders at a glance"));
+    dialog->form().addRule(name, [this, name, before = qt(board.name)] {
         const QString wanted = name->text().trimmed();
-        if (wanted.isEmpty() || (wanted != qt(board.name) && dashboardCombo_->findText(wanted) >= 0))
-            return tr("Enter a unique name.");
-        deleteDashboard(std::exchange(board.name, wanted.toStdString()));
+        const bool isTaken = wanted != before && dashboardCombo_->findText(wanted) >= 0;
+        return wanted.isEmpty() || isTaken ? tr("Enter a unique name.") : QString();
+    });
+    dialog->openWithAction(cluster_, tr("Save"), [=, this]() mutable {
+        dialog->accept();
+        deleteDashboard(std::exchange(board.name, name->text().trimmed().toStdString()));
         saveAndShow(board);
-        return QString();
     });
 }
 
@@ -223,20 +224,20 @@ void DashboardsPage::editChart(std::size_t index) {
     metrics::Dashboard board = dashboard_;
     const bool isNew = index == board.charts.size();
     if (isNew) board.charts.push_back({{}, {"BytesInPerSec"}});
-    auto* dialog = new FormDialog(cluster_, isNew ? tr("Add a chart") : tr("Edit the chart"), {}, window());
+    auto* dialog = new DialogFrame(isNew ? tr("Add a chart") : tr("Edit the chart"), {}, window());
     auto* fields = new MetricFields(cluster_.bridge(), dialog->form(), board.charts[index].what,
                                     board.charts[index].statistic);
     QLineEdit* title =
-        dialog->addLine(tr("Title"), qt(board.charts[index].title), tr("the name of the metric"));
-    dialog->openWithAction(tr("Save"), [=, this]() mutable {
+        dialog->form().addLine(tr("Title"), qt(board.charts[index].title), tr("the name of the metric"));
+    dialog->openWithAction(cluster_, tr("Save"), [=, this]() mutable {
         board.charts[index] = {title->text().trimmed().toStdString(), fields->selection(),
                                fields->statistic()};
         const std::string problem = metrics::problem_of(fields->selection());
-        if (!problem.empty()) return qt(problem);
+        if (!problem.empty()) return dialog->showError(qt(problem));
+        dialog->accept();
         saveAndShow(board);
         TimeChart* made = charts_->charts().at(index);
         QTimer::singleShot(50, made, [this, made] { scroll_->ensureWidgetVisible(made); });
-        return QString();
     });
 }
 

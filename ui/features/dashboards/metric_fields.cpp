@@ -7,20 +7,17 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/dashboards/missing_metric.h"
 
 #include <QCompleter>
-#include <QFormLayout>
-#include <QLabel>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
-MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const api::Selection& what,
+MetricFields::MetricFields(const SessionBridge& bridge, FormLayout& form, const api::Selection& what,
                            api::Statistic statistic)
-    : QObject(form.parentWidget()), cluster_(bridge.cluster()) {
+    : QObject(form.parentWidget()), form_(form), cluster_(bridge.cluster()) {
     QWidget* parent = form.parentWidget();
     Choice::Items names;
     for (const bool local : {true, false})
@@ -39,11 +36,6 @@ MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const
     metric_->setInsertPolicy(QComboBox::NoInsert);
     metric_->completer()->setFilterMode(Qt::MatchContains);
     metric_->completer()->setCompletionMode(QCompleter::PopupCompletion);
-    descriptionLabel_ = new QLabel(parent);
-    descriptionLabel_->setWordWrap(true);
-    descriptionLabel_->setAlignment(Qt::AlignTop);
-    style::styleLabel(descriptionLabel_, style::Text::caption, style::Tone::muted);
-    descriptionLabel_->setMinimumHeight(3 * descriptionLabel_->fontMetrics().lineSpacing());
     Choice::Items brokers = brokerItems(bridge);
     for (auto& [name, value] : brokers) value = metrics::broker_dimension(value.toInt());
     brokers.prepend({tr("All brokers"), 0});
@@ -52,10 +44,9 @@ MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const
     group_ = choice(tr("Group"), groupItems(bridge, tr("All groups")), qt(what.group));
     statistic_ = choice(tr("Statistic"), Choice::numbered(statisticLabels()), static_cast<int>(statistic));
     groupBy_ = new Choice(tr("Group by"), {}, parent);
-    form.addRow(tr("Metric"), metric_);
-    form.addRow(QString(), descriptionLabel_);
-    form.addRow(tr("Filter"), lineOf({broker_, topic_, group_}, {}));
-    form.addRow(tr("Statistic"), lineOf({statistic_, groupBy_}, {}));
+    form.add(tr("Metric"), metric_);
+    form.add(tr("Filter"), broker_, {topic_, group_});
+    form.add(tr("Statistic"), statistic_, {groupBy_});
     connect(metric_, &QComboBox::currentTextChanged, this, &MetricFields::onMetricChanged);
     onMetricChanged();
     groupBy_->choose(static_cast<int>(what.by));
@@ -64,7 +55,7 @@ MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const
 void MetricFields::onMetricChanged() {
     using enum api::Dimension;
     const metrics::Metric* metric = metrics::find_metric(selection().metric);
-    if (!metric) return descriptionLabel_->setText(tr("Type part of a name and choose from the list."));
+    if (!metric) return form_.setHint(metric_, tr("Type part of a name and choose from the list."));
     const QString level = metric->level == api::MetricLevel::riparium
                               ? tr("not on MSK")
                               : qt(base::name_of_enum(metrics::log_level_names, metric->level));
@@ -73,10 +64,10 @@ void MetricFields::onMetricChanged() {
         about = metrics::is_polled(metric->name) ? QString() : missingMetricReason(cluster_, selection());
         if (about.isEmpty()) about = qt(metrics::external_description(metric->name));
     }
-    descriptionLabel_->setText(
-        metric->is_local || cluster_.external
-            ? u"%1 · %2\n%3"_s.arg(qt(base::name_of_enum(metrics::unit_words, metric->unit)), level, about)
-            : tr("Not applicable to a local cluster.") + u'\n' + about);
+    form_.setHint(metric_, metric->is_local || cluster_.external
+                               ? u"%1 · %2\n%3"_s.arg(
+                                     qt(base::name_of_enum(metrics::unit_words, metric->unit)), level, about)
+                               : tr("Not applicable to a local cluster.") + u'\n' + about);
     Choice::Items splits = Choice::numbered(
         {tr("total"), tr("per broker"), tr("per topic"), tr("per group"), tr("per partition")});
     splits.removeIf([metric](const auto& item) {

@@ -2,10 +2,7 @@
 #pragma once
 
 #include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/choice.h"
-
-class QFormLayout;
-class QLabel;
+#include "ui/core/widgets/form_layout.h"
 
 namespace ui {
 
@@ -13,7 +10,7 @@ class MetricFields : public QObject {
     Q_OBJECT
 public:
     /// Adds the rows to `form`, whose widget takes ownership.
-    MetricFields(const SessionBridge& bridge, QFormLayout& form, const api::Selection& what,
+    MetricFields(const SessionBridge& bridge, FormLayout& form, const api::Selection& what,
                  api::Statistic statistic);
 
     api::Selection selection() const;
@@ -22,9 +19,9 @@ public:
 private:
     void onMetricChanged();
 
+    FormLayout& form_;
     const api::ClusterRow cluster_; ///< As it was when the form opened.
     Choice *metric_, *groupBy_, *broker_, *topic_, *group_, *statistic_;
-    QLabel* descriptionLabel_;
 };
 
 } // namespace ui

@@ -4,11 +4,11 @@
 #include "api/commands/storage_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/features/faults/consequence_dialog.h"
-#include "ui/features/faults/link_dialog.h"
+#include "ui/features/faults/link_dialogs.h"
+#include "ui/features/faults/prediction_view.h"
 
 #include <QCoreApplication>
 #include <QMenu>
@@ -202,7 +202,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
         b, true);
     make.add(u"edit"_s, 1, Faults::tr("Latency, loss, bandwidth…"),
              Faults::tr("Link AZ %1 – AZ %2: latency, loss, bandwidth…").arg(from, to), {},
-             [a, b](ClusterContext* of, QWidget* window) { LinkDialog::show(*of, a, b, window); });
+             [a, b](ClusterContext* of, QWidget* window) { editLink(*of, a, b, window); });
     set(u"heal"_s, 2, Faults::tr("Heal"),
         there.ok() && back.ok() ? Faults::tr("The link has no fault.") : QString(), {}, a, b, true);
     return make.take();
@@ -282,10 +282,17 @@ void submitAfterWarning(ClusterContext& cluster, api::Command command, const api
     const bool power = command.is<api::LosePower>();
     if (!causesOutage(would) && !(power && would.without_survivor() > 0))
         return submitOrReport(cluster, std::move(command), window);
-    auto* dialog = new ConsequenceDialog(verb, would, power, window);
+    auto* dialog = withName(new DialogFrame(Faults::tr("%1?").arg(verb), {}, window), "consequences");
+    auto* verdict = new PredictionView(dialog);
+    verdict->setWhatIf(would);
+    dialog->body().addWidget(verdict);
+    const bool losesRecords = power && would.without_survivor() > 0;
+    withName(dialog->addText(undoText(would, power), losesRecords ? style::Tone::bad : style::Tone::muted),
+             "undone");
     QObject::connect(dialog, &QDialog::accepted, &cluster,
                      [&cluster, command, window] { submitOrReport(cluster, command, window); });
-    openDialog(cluster, dialog);
+    dialog->openWithAction(cluster, verb, [dialog] { dialog->accept(); }, DialogFrame::danger);
+    withName(dialog->submitButton(), "act");
 }
 
 void addFaultActions(PaneRegistry& registry) {

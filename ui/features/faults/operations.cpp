@@ -2,19 +2,17 @@
 
 #include "api/commands/security_commands.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
-#include "ui/features/faults/latency_dialog.h"
-#include "ui/features/faults/maintenance_dialog.h"
+#include "ui/features/faults/link_dialogs.h"
 #include "ui/features/partitions/reassign_dialog.h"
 
 #include <QCoreApplication>
 #include <QDesktopServices>
-#include <QInputDialog>
 #include <QMenu>
-#include <QMessageBox>
-#include <QPushButton>
+#include <QSettings>
 #include <QUrl>
 #include <algorithm>
 
@@ -60,50 +58,65 @@ QString exportDisabledReason(const ClusterContext* cluster) {
 
 void writeKafkaExport(ClusterContext* cluster, QWidget* window) {
     cluster->bridge().submit(api::ExportKafka{}, window, [window](const api::ResponseBody& response) {
-        auto* box = new QMessageBox(window);
-        box->setObjectName(u"graduated"_s);
-        box->setAttribute(Qt::WA_DeleteOnClose);
-        if (const auto* failed = response.get_if<api::Failed>()) {
-            box->setWindowTitle(Operations::tr("Export failed"));
-            box->setText(failureMessage(*failed));
-        } else if (const auto* done = response.get_if<api::ExportKafkaResponse>()) {
-            const QString folder = QString::fromStdString(done->folder);
-            QStringList files;
-            for (const std::string& file : done->files) files << QString::fromStdString(file);
-            box->setWindowTitle(Operations::tr("Export to Apache Kafka"));
-            box->setText(Operations::tr(
-                "Apache Kafka 4 can now start on these data folders, with all topics, configs and records."));
-            box->setInformativeText(
-                Operations::tr("%1 has one configuration file per node and a README with instructions:\n%2")
-                    .arg(folder, files.join(u'\n')));
-            auto* open = box->addButton(Operations::tr("Show the folder"), QMessageBox::ActionRole);
-            QObject::connect(open, &QPushButton::clicked, box,
-                             [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
-            box->addButton(QMessageBox::Close);
-        }
-        box->open();
+        if (const auto* failed = response.get_if<api::Failed>())
+            return showMessageBox(window, Operations::tr("Export failed"), failureMessage(*failed));
+        const auto* done = response.get_if<api::ExportKafkaResponse>();
+        if (!done) return;
+        const QString folder = qt(done->folder);
+        QStringList files;
+        for (const std::string& file : done->files) files << qt(file);
+        auto* dialog = new DialogFrame(
+            Operations::tr("Export to Apache Kafka"),
+            Operations::tr(
+                "Apache Kafka 4 can now start on these data folders, with all topics, configs and records."),
+            window);
+        dialog->addText(
+            Operations::tr("%1 has one configuration file per node and a README with instructions:\n%2")
+                .arg(folder, files.join(u'\n')));
+        dialog->addButton(Operations::tr("Show the folder"), "showFolder",
+                          [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
+        withName(dialog, "graduated")->openStandalone();
     });
 }
 
 void exportToKafka(ClusterContext* cluster, QWidget* window) {
     if (!cluster->bridge().cluster().security.at_rest) return writeKafkaExport(cluster, window);
-    auto* dialog = new QDialog(window);
-    beginDialog(dialog, Operations::tr("Decrypt %1 for Apache Kafka?").arg(cluster->name()),
-                Operations::tr("Apache Kafka cannot read encrypted data, so every record will be rewritten "
-                               "to disk unencrypted."));
     const auto decrypted = [cluster, window](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             return showMessageBox(window, Operations::tr("Export failed"), failureMessage(*failed));
         writeKafkaExport(cluster, window);
     };
-    endDialog(dialog, Operations::tr("Decrypt and export"), "danger"_L1, [=] {
+    const auto unlocked = [=](const QString& failure) {
+        if (!failure.isEmpty()) return showMessageBox(window, Operations::tr("Export failed"), failure);
+        cluster->bridge().submit(api::DecryptCluster{}, window, decrypted);
+    };
+    confirmAction(*cluster, window, Operations::tr("Decrypt %1 for Apache Kafka?").arg(cluster->name()),
+                  Operations::tr("Apache Kafka cannot read encrypted data, so every record will be rewritten "
+                                 "to disk unencrypted."),
+                  Operations::tr("Decrypt and export"), DialogFrame::danger,
+                  [=] { cluster->unlock(unlocked); });
+}
+
+void promptMaintenance(ClusterContext* cluster, QWidget* window) {
+    static constexpr auto holdKey = "maintenance/holdMinutes"_L1;
+    auto* dialog = new DialogFrame(
+        Operations::tr("Restart the brokers one by one?"),
+        Operations::tr("Simulates MSK patching: the next broker restarts once all replicas are "
+                       "back in sync. On MSK, each broker is down for 5 to 15 minutes."),
+        window);
+    Choice::Items downtimes{{Operations::tr("only while it restarts"), 0},
+                            {Operations::tr("for 1 minute"), 1}};
+    for (const int minutes : {2, 5, 10, 15})
+        downtimes.emplaceBack(Operations::tr("for %1 minutes").arg(minutes), minutes);
+    const Choice* hold = withName(dialog->form().addChoice(Operations::tr("Each broker stays down"),
+                                                           downtimes, QSettings().value(holdKey, 0).toInt()),
+                                  "hold");
+    withName(dialog, "maintenance")->openWithAction(*cluster, Operations::tr("Start"), [=] {
+        QSettings().setValue(holdKey, hold->number());
+        submitOrReport(*cluster, api::StartMaintenance{hold->number() * std::int64_t{60'000}}, window);
         dialog->accept();
-        cluster->unlock([=](const QString& failure) {
-            if (!failure.isEmpty()) return showMessageBox(window, Operations::tr("Export failed"), failure);
-            cluster->bridge().submit(api::DecryptCluster{}, window, decrypted);
-        });
     });
-    openDialog(*cluster, dialog);
+    withName(dialog->submitButton(), "act");
 }
 
 void addReplicaActions(PaneRegistry& registry) {
@@ -139,20 +152,14 @@ void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) 
     const auto row = cluster.bridge().brokers().find(api::BrokerKey{broker});
     if (row == cluster.bridge().brokers().end()) return;
     const int now = static_cast<int>(row->second.disk_size >> gib);
-    auto* dialog = new QInputDialog(window);
-    dialog->setObjectName(u"growStorage"_s);
-    dialog->setWindowTitle(Operations::tr("Storage of broker %1").arg(broker));
-    dialog->setLabelText(
-        Operations::tr("New size in GiB (now %1). As on MSK, storage can only grow.").arg(now));
-    dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setIntRange(std::min(now + 1, max_gib), max_gib);
-    dialog->setIntValue(std::min(2 * now, max_gib));
-    dialog->setOkButtonText(Operations::tr("Grow"));
-    QObject::connect(dialog, &QInputDialog::intValueSelected, &cluster, [&cluster, broker, window](int size) {
-        const api::GrowStorage command{broker, static_cast<std::int64_t>(size) << gib};
-        submitOrReport(cluster, command, window);
+    auto* dialog = new DialogFrame(
+        Operations::tr("Storage of broker %1").arg(broker),
+        Operations::tr("The volume has %1 GiB. As on MSK, storage can only grow.").arg(now), window);
+    const QSpinBox* size = dialog->form().addNumber(
+        Operations::tr("New size"), {std::min(now + 1, max_gib), max_gib}, 2 * now, u" GiB"_s);
+    withName(dialog, "growStorage")->openWithCommand(cluster, Operations::tr("Grow"), [=] {
+        return api::GrowStorage{broker, std::int64_t{size->value()} << gib};
     });
-    openDialog(cluster, dialog);
 }
 
 std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_t broker) {
@@ -216,18 +223,17 @@ void addOperations(PaneRegistry& registry) {
                 return cluster->bridge().azs().size() > 1 ? QString()
                                                           : Operations::tr("There is only one AZ.");
             },
-        .run = [](ClusterContext* cluster, QWidget* window) { LatencyDialog::show(*cluster, window); },
+        .run = [](ClusterContext* cluster, QWidget* window) { showLatencyMatrix(*cluster, window); },
         .keywords = u"network, delay"_s,
         .offeredFor = OfferedFor::local});
-    registry.add(ActionInfo{
-        .id = u"maintenance.start"_s,
-        .title = Operations::tr("Rolling restart (MSK maintenance)…"),
-        .menu = u"faults"_s,
-        .group = 1,
-        .disabledReason = maintenanceDisabledReason,
-        .run = [](ClusterContext* cluster, QWidget* window) { MaintenanceDialog::show(*cluster, window); },
-        .keywords = u"patch, upgrade, reboot"_s,
-        .offeredFor = OfferedFor::local});
+    registry.add(ActionInfo{.id = u"maintenance.start"_s,
+                            .title = Operations::tr("Rolling restart (MSK maintenance)…"),
+                            .menu = u"faults"_s,
+                            .group = 1,
+                            .disabledReason = maintenanceDisabledReason,
+                            .run = promptMaintenance,
+                            .keywords = u"patch, upgrade, reboot"_s,
+                            .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{.id = u"maintenance.stop"_s,
                             .title = Operations::tr("Stop rolling restart"),
                             .menu = u"faults"_s,

@@ -5,10 +5,8 @@
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/elided_label.h"
 #include "ui/features/faults/fault_actions.h"
@@ -16,27 +14,12 @@
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/group_poller.h"
 
-#include <QComboBox>
-#include <QDialogButtonBox>
-#include <QHeaderView>
-#include <QLabel>
-#include <QPushButton>
 #include <QTabWidget>
-#include <QVBoxLayout>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 using api::Outcome;
-
-namespace {
-
-QString capitalised(QString text) {
-    if (!text.isEmpty()) text[0] = text[0].toUpper();
-    return text;
-}
-
-} // namespace
 
 void OutcomeModel::set(const api::WhatIf& prediction) {
     beginResetModel();
@@ -91,44 +74,18 @@ void WhatIfDialog::show(ClusterContext& cluster, QWidget* parent) {
 }
 
 WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidget* parent)
-    : QDialog(parent), cluster_(cluster), groupPoller_(new GroupPoller(cluster, *this)),
+    : DialogFrame(tr("What if…"), {}, parent), cluster_(cluster),
+      groupPoller_(new GroupPoller(cluster, *this)),
       groups_({{tr("Group")}, {tr("Members")}, {tr("Afterwards")}}) {
     setObjectName(u"whatIf"_s);
-    setWindowTitle(tr("What if…"));
-    auto* ask = new QLabel(tr("What if"), this);
-    style::styleLabel(ask, style::Text::title);
-    scenarioCombo_ = new QComboBox(this);
-    scenarioCombo_->setObjectName(u"whatIfChoice"_s);
-    scenarioCombo_->setAccessibleName(tr("Failure to simulate"));
-    auto* now = new QLabel(tr("now?"), this);
-    style::styleLabel(now, style::Text::title);
-    auto* line = new QHBoxLayout;
-    line->addWidget(ask);
-    line->addWidget(scenarioCombo_);
-    line->addWidget(now);
-    line->addStretch(1);
-    failedNodesLabel_ = new QLabel(this);
-    failedNodesLabel_->setWordWrap(true);
-    style::styleLabel(failedNodesLabel_, style::Text::caption, style::Tone::muted);
-    predictionView_ = new PredictionView(this);
-    detectionLabel_ = new ElidedLabel(this);
-    auto* buttons = new QDialogButtonBox(this);
-    injectButton_ = buttons->addButton(QString(), QDialogButtonBox::ActionRole);
-    injectButton_->setObjectName(u"doIt"_s);
-    style::setKind(injectButton_, "danger"_L1);
-    auto* close = buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
-    close->setDefault(true);
-    connect(injectButton_, &QPushButton::clicked, this, &WhatIfDialog::injectFault);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 18, 20, 16);
-    column->setSpacing(10);
-    column->addLayout(line);
-    column->addWidget(failedNodesLabel_);
-    column->addWidget(predictionView_);
-    column->addWidget(detectionLabel_);
-    column->addWidget(buildTables(), 1);
-    column->addWidget(buttons);
+    scenarioCombo_ = withName(form().add(tr("Failure to simulate"), new QComboBox), "whatIfChoice");
+    body().addWidget(predictionView_ = new PredictionView(this));
+    body().addWidget(detectionLabel_ = new ElidedLabel(this));
+    body().addWidget(buildTables(), 1);
+    addRule([this] { return faultsDisabledReason(cluster_); });
+    addRule([this] { return losesNodes_ ? QString() : tr("All affected nodes are already down."); });
+    withName(setSubmit({}, [this] { injectFault(); }, danger), "doIt");
+    dismissButton()->setText(tr("Close"));
     resize(680, 560);
 
     fillChoices(loss);
@@ -197,18 +154,15 @@ void WhatIfDialog::refresh() {
     showGroups(loss, prediction);
     QStringList names;
     for (const api::NodeRef& node : prediction.lost) names << nodeName(node);
-    failedNodesLabel_->setText(names.isEmpty()
-                                   ? tr("All affected nodes are already down, so nothing would change.")
-                                   : tr("Nodes lost: %1").arg(names.join(u", "_s)));
+    losesNodes_ = !names.isEmpty();
+    form().setHint(scenarioCombo_, names.isEmpty()
+                                       ? tr("All affected nodes are already down, so nothing would change.")
+                                       : tr("Nodes lost: %1").arg(names.join(u", "_s)));
     const bool az = loss.kind == api::LossKind::az;
-    injectButton_->setText(az ? tr("Cut off AZ %1").arg(QString::fromStdString(loss.az))
-                              : tr("Kill %1").arg(nodeName(loss.node).toLower()));
-    injectButton_->setVisible(cluster_.bridge().cluster().capabilities.local_cluster);
-    enableUnless(injectButton_,
-                 !faultsDisabledReason(cluster_).isEmpty() ? faultsDisabledReason(cluster_)
-                 : names.isEmpty()                         ? tr("All affected nodes are already down.")
-                                                           : QString(),
-                 capitalised(tr("inject this fault now; you can undo it in the Problems dock")));
+    submitButton()->setText(az ? tr("Cut off AZ %1").arg(QString::fromStdString(loss.az))
+                               : tr("Kill %1").arg(nodeName(loss.node).toLower()));
+    submitButton()->setVisible(cluster_.bridge().cluster().capabilities.local_cluster);
+    validate();
 }
 
 void WhatIfDialog::showGroups(const api::Loss& loss, const api::WhatIf& prediction) {

@@ -4,15 +4,11 @@
 
 #include "api/analysis/what_if.h"
 #include "ui/core/models/lines_model.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
 #include <QAbstractTableModel>
-#include <QDialog>
 #include <QTimer>
 
-class QComboBox;
-class QLabel;
-class QPushButton;
 class QTabWidget;
 
 namespace ui {
@@ -40,7 +36,7 @@ private:
     std::vector<api::PartitionOutcome> rows_;
 };
 
-class WhatIfDialog : public QDialog {
+class WhatIfDialog : public DialogFrame {
     Q_OBJECT
 public:
     WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidget* parent = nullptr);
@@ -67,8 +63,7 @@ private:
     LinesModel groups_;
     QTabWidget* tabs_ = nullptr;
     ElidedLabel* detectionLabel_ = nullptr;
-    QLabel* failedNodesLabel_ = nullptr;
-    QPushButton* injectButton_ = nullptr;
+    bool losesNodes_ = false;
     QTimer refreshTimer_;
 };
 

@@ -3,21 +3,13 @@
 #include "api/analysis/progress.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/time_edit.h"
 #include "ui/features/groups/group_page_text.h"
 
-#include <QComboBox>
 #include <QDateTime>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
 #include <algorithm>
 #include <map>
 
@@ -32,78 +24,54 @@ QString resetRowKey(const std::string& topic, std::int32_t partition) {
 } // namespace
 
 ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QWidget* parent)
-    : QDialog(parent), cluster_(cluster), group_(std::move(group)), model_({{tr("Topic")},
-                                                                            {tr("Partition"), true},
-                                                                            {tr("Before"), true},
-                                                                            {tr("After"), true},
-                                                                            {tr("New lag"), true}}) {
-    auto* column = beginDialog(this, tr("Reset offsets of %1").arg(qt(group_.id)),
-                               tr("Consumers resume from these offsets when they restart."));
-    targetCombo_ = new QComboBox(this);
-    targetCombo_->setAccessibleName(tr("Reset to"));
-    targetCombo_->addItem(tr("Earliest"), int{earliest});
-    targetCombo_->addItem(tr("Latest"), int{latest});
-    targetCombo_->addItem(tr("Offset"), int{offset});
-    targetCombo_->addItem(tr("Shift by"), int{shift});
-    targetCombo_->addItem(tr("Timestamp"), int{time});
-    targetCombo_->addItem(tr("Copy from group"), int{copy});
-    offset_ = new QLineEdit(u"0"_s, this);
-    offset_->setAccessibleName(tr("Offset"));
-    time_ = new TimeEdit(this);
-    time_->setAccessibleName(tr("Time"));
+    : DialogFrame(tr("Reset offsets of %1").arg(qt(group.id)),
+                  tr("Consumers resume from these offsets when they restart."), parent),
+      cluster_(cluster), group_(std::move(group)), model_({{tr("Topic")},
+                                                           {tr("Partition"), true},
+                                                           {tr("Before"), true},
+                                                           {tr("After"), true},
+                                                           {tr("New lag"), true}}) {
+    targetCombo_ = form().addChoice(
+        tr("Reset to"), Choice::numbered({tr("Earliest"), tr("Latest"), tr("Offset"), tr("Shift by"),
+                                          tr("Timestamp"), tr("Copy from group")}));
+    offset_ = form().addLine(tr("Offset"), u"0"_s);
+    time_ = form().add(tr("Time"), new TimeEdit(this));
     time_->setTimeMs(QDateTime::currentMSecsSinceEpoch() / 1000 * 1000 - 3'600'000);
-    sourceGroupCombo_ = new QComboBox(this);
-    sourceGroupCombo_->setAccessibleName(tr("Group to copy from"));
-    auto* line = new QHBoxLayout;
-    line->addWidget(targetCombo_);
-    line->addWidget(offset_, 1);
-    line->addWidget(time_, 1);
-    line->addWidget(sourceGroupCombo_, 1);
-    line->addStretch();
-    column->addLayout(line);
+    sourceGroupCombo_ = form().add(tr("Group to copy from"), new QComboBox);
     buildTable();
-    errorLabel_ = new QLabel(this);
-    errorLabel_->setWordWrap(true);
-    style::setTone(errorLabel_, style::Tone::bad);
-    errorLabel_->hide();
-    column->addWidget(errorLabel_);
-    submitButton_ = endDialog(this, tr("Reset offsets"), "primary"_L1, [this] { submit(); });
-    connect(targetCombo_, &QComboBox::currentIndexChanged, this, &ResetGroupDialog::plan);
-    connect(offset_, &QLineEdit::textChanged, this, &ResetGroupDialog::plan);
-    connect(time_, &QLineEdit::textChanged, this, &ResetGroupDialog::plan);
-    connect(sourceGroupCombo_, &QComboBox::currentTextChanged, this, &ResetGroupDialog::plan);
+    addRule([this] {
+        return planError_.isEmpty() && checkedOffsets().empty() ? tr("Select at least one partition.")
+                                                                : planError_;
+    });
+    setSubmit(tr("Reset offsets"), [this] { confirmAndReset(); }, danger);
     findGroups();
-    plan();
+    form().onChange([this] { plan(); });
 }
 
 void ResetGroupDialog::buildTable() {
-    table_ = new DataTable(QString(), this);
-    table_->setAccessibleName(tr("Before and after"));
-    table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    table_->setUp(&checked_, {-160, 80, 90, 90, 100}, false);
-    table_->setMinimumSize(560, 180);
-    checked_.toggleOnSpace(*table_);
+    auto* table = new DataTable(QString(), this);
+    table->setAccessibleName(tr("Before and after"));
+    table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    table->setUp(&checked_, {-160, 80, 90, 90, 100}, false);
+    table->setMinimumSize(560, 180);
+    checked_.toggleOnSpace(*table);
     countLabel_ = new QLabel(this);
     style::setTone(countLabel_, style::Tone::muted);
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
-    for (QPushButton* button : {all, none}) {
-        button->setAutoDefault(false);
-        style::setKind(button, "link"_L1);
-    }
-    auto* column = static_cast<QVBoxLayout*>(layout());
-    column->addWidget(table_, 1);
-    column->addLayout(lineOf({countLabel_}, {all, none}));
+    for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
+    body().addWidget(table, 1);
+    body().addLayout(lineOf({countLabel_}, {all, none}));
     connect(&checked_, &CheckedRows::checksChanged, this, &ResetGroupDialog::showPlan);
 }
 
 void ResetGroupDialog::plan() {
     ++requestSequence_;
-    const int target = targetCombo_->currentData().toInt();
+    const int target = targetCombo_->number();
     const bool isTyped = target == offset || target == shift;
-    offset_->setVisible(isTyped);
-    time_->setVisible(target == time);
-    sourceGroupCombo_->setVisible(target == copy && !otherGroups_.empty());
+    form().setFieldVisible(offset_, isTyped);
+    form().setFieldVisible(time_, target == time);
+    form().setFieldVisible(sourceGroupCombo_, target == copy && !otherGroups_.empty());
     if (target == time) return findTime();
     if (target == copy) return copyFrom(sourceGroupCombo_->currentText());
     bool isNumber = true;
@@ -156,7 +124,7 @@ void ResetGroupDialog::findGroups() {
             otherGroups_.push_back(group);
             sourceGroupCombo_->addItem(qt(group.id));
         }
-        if (targetCombo_->currentData().toInt() == copy) plan();
+        if (targetCombo_->number() == copy) plan();
     });
 }
 
@@ -239,30 +207,16 @@ void ResetGroupDialog::showPlan() {
     model_.set(std::move(lines));
     countLabel_->setText(tr("Partitions to reset: %1 of %2")
                              .arg(format::number(std::ssize(offsets)), format::number(std::ssize(places))));
-    enableUnless(submitButton_,
-                 planError_.isEmpty() && offsets.empty() ? tr("Select at least one partition.") : planError_);
+    validate();
 }
 
-void ResetGroupDialog::submit() {
-    if (!submitButton_->isEnabled()) return;
+void ResetGroupDialog::confirmAndReset() {
     const QString name = qt(group_.id);
     const Deletion deletion{name, tr("Reset the offsets of %1?").arg(name),
                             tr("The committed offsets are replaced. This cannot be undone."),
                             tr("Reset offsets")};
-    confirmDeletionInProduction(cluster_, this, deletion, [this] { sendReset(); });
-}
-
-void ResetGroupDialog::sendReset() {
-    enableUnless(submitButton_, tr("Resetting offsets…"));
-    errorLabel_->hide();
-    cluster_.bridge().submit(api::ResetGroup{group_.id, checkedOffsets()}, this,
-                             [this](const api::ResponseBody& response) {
-                                 const auto* failed = response.get_if<api::Failed>();
-                                 if (!failed) return accept();
-                                 errorLabel_->setText(failureMessage(*failed));
-                                 errorLabel_->show();
-                                 enableUnless(submitButton_, {});
-                             });
+    confirmDeletionInProduction(cluster_, this, deletion,
+                                [this] { run(cluster_, api::ResetGroup{group_.id, checkedOffsets()}); });
 }
 
 } // namespace ui

@@ -4,22 +4,15 @@
 
 #include "ui/core/models/checked_rows.h"
 #include "ui/core/models/lines_model.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
-#include <QDialog>
 #include <functional>
-
-class QComboBox;
-class QLabel;
-class QLineEdit;
-class QPushButton;
 
 namespace ui {
 
-class DataTable;
 class TimeEdit;
 
-class ResetGroupDialog : public QDialog {
+class ResetGroupDialog : public DialogFrame {
     Q_OBJECT
 public:
     enum Target { earliest, latest, offset, shift, time, copy };
@@ -46,8 +39,7 @@ private:
     /// The planned offsets of the checked partitions.
     std::vector<api::GroupOffset> checkedOffsets() const;
     void showPlan();
-    void submit();
-    void sendReset();
+    void confirmAndReset();
 
     ClusterContext& cluster_;
     api::Group group_;
@@ -56,14 +48,11 @@ private:
     QString planError_;                            ///< Why there is no plan, or empty.
     LinesModel model_;
     CheckedRows checked_{model_, true};
-    DataTable* table_ = nullptr;
     QLabel* countLabel_ = nullptr;
-    QComboBox* targetCombo_ = nullptr;
+    Choice* targetCombo_ = nullptr;
     QLineEdit* offset_ = nullptr;
     TimeEdit* time_ = nullptr;
     QComboBox* sourceGroupCombo_ = nullptr;
-    QLabel* errorLabel_ = nullptr;
-    QPushButton* submitButton_ = nullptr;
     int requestSequence_ = 0; ///< Sequence number that identifies stale responses.
 };
 

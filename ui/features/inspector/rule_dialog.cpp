@@ -3,14 +3,11 @@
 #include "kafka/capture/rules.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/registry.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QFormLayout>
-#include <QLineEdit>
-#include <QSpinBox>
 
 namespace ui {
 
@@ -33,28 +30,20 @@ Choice::Items apiItems() {
 }
 
 void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* window) {
-    auto* dialog = new FormDialog(
-        cluster, RuleDialog::tr("Add a fault rule"),
+    auto* dialog = new DialogFrame(
+        RuleDialog::tr("Add a fault rule"),
         RuleDialog::tr("Brokers inject this fault into matching requests until you undo it."), window);
-    QFormLayout& form = dialog->form();
-    const auto row = [&](const QString& name, const Choice::Items& items, const QVariant& value) {
-        auto* choice = new Choice(name, items, dialog);
-        choice->choose(value);
-        form.addRow(name, choice);
-        return choice;
-    };
-    Choice* api = row(RuleDialog::tr("Request"), apiItems(), int{rule.api});
-    Choice* topic = row(RuleDialog::tr("Topic"), topicItems(cluster.bridge(), RuleDialog::tr("All topics")),
-                        qt(rule.topic));
+    FormLayout& form = dialog->form();
+    Choice* api = form.addChoice(RuleDialog::tr("Request"), apiItems(), int{rule.api});
+    Choice* topic = form.addChoice(
+        RuleDialog::tr("Topic"), topicItems(cluster.bridge(), RuleDialog::tr("All topics")), qt(rule.topic));
     QLineEdit* client =
-        dialog->addLine(RuleDialog::tr("Client"), qt(rule.client), RuleDialog::tr("all, or one client.id"));
-    Choice* broker = row(RuleDialog::tr("Broker"),
-                         brokerItems(cluster.bridge(), RuleDialog::tr("All brokers")), rule.broker);
-    QSpinBox* delay = dialog->makeNumber(RuleDialog::tr("Delay"), 0, 600'000, 0);
-    delay->setSuffix(u" ms"_s);
-    form.addRow(RuleDialog::tr("Delay"), lineOf({delay}, {}));
+        form.addLine(RuleDialog::tr("Client"), qt(rule.client), RuleDialog::tr("all, or one client.id"));
+    Choice* broker = form.addChoice(
+        RuleDialog::tr("Broker"), brokerItems(cluster.bridge(), RuleDialog::tr("All brokers")), rule.broker);
+    const QSpinBox* delay = form.addNumber(RuleDialog::tr("Delay"), {0, 600'000}, 0, u" ms"_s);
     constexpr int closeConnectionId = 1000; // Must not equal any Kafka error code.
-    Choice* then = row(RuleDialog::tr("Action"), {}, {});
+    Choice* then = form.addChoice(RuleDialog::tr("Action"), {});
     const auto offer = [=] {
         Choice::Items items{{RuleDialog::tr("Respond normally"), 0},
                             {RuleDialog::tr("Close the connection"), int{closeConnectionId}}};
@@ -70,18 +59,14 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
     then->choose(static_cast<int>(rule.api == 0 ? kafka::ErrorCode::not_enough_replicas
                                                 : kafka::ErrorCode::request_timed_out));
     // Values 0 to 2 are FaultRule::When. "Always" and "Once" are values 0 and 1 with N = 1.
-    auto* when = new Choice(RuleDialog::tr("Frequency"),
-                            {{RuleDialog::tr("Always"), 3},
-                             {RuleDialog::tr("Once"), 4},
-                             {RuleDialog::tr("Every Nth request"), 0},
-                             {RuleDialog::tr("Only the Nth request"), 1},
-                             {RuleDialog::tr("Probability in percent"), 2}},
-                            dialog);
-    QSpinBox* amount = dialog->makeNumber(RuleDialog::tr("Number"), 1, 1'000'000, 10);
-    form.addRow(RuleDialog::tr("Frequency"), lineOf({when, amount}, {}));
-    amount->hide();
-    QObject::connect(when, &Choice::changed, dialog, [=] { amount->setVisible(when->number() < 3); });
-    dialog->openWithCommand(RuleDialog::tr("Add rule"), "primary"_L1, [=] {
+    auto* when = form.addChoice(RuleDialog::tr("Frequency"), {{RuleDialog::tr("Always"), 3},
+                                                              {RuleDialog::tr("Once"), 4},
+                                                              {RuleDialog::tr("Every Nth request"), 0},
+                                                              {RuleDialog::tr("Only the Nth request"), 1},
+                                                              {RuleDialog::tr("Probability in percent"), 2}});
+    QSpinBox* amount = form.addNumber(RuleDialog::tr("Number"), {1, 1'000'000}, 10);
+    form.onChange([=, &form] { form.setFieldVisible(amount, when->number() < 3); });
+    dialog->openWithCommand(cluster, RuleDialog::tr("Add rule"), [=] {
         const bool closes = then->number() == closeConnectionId;
         return api::AddRule{{static_cast<std::int16_t>(api->number()), topic->text(),
                              client->text().trimmed().toStdString(), broker->number(), delay->value(),

@@ -4,9 +4,8 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
-#include "ui/features/load_generators/consumers_dialog.h"
-#include "ui/features/load_generators/producer_dialog.h"
 #include "ui/features/load_generators/sample.h"
+#include "ui/features/load_generators/start_dialog.h"
 
 #include <QCoreApplication>
 
@@ -72,18 +71,14 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
                             .group = 1,
                             .icon = u"send"_s,
                             .disabledReason = disabledReason,
-                            .run = [](ClusterContext* cluster, QWidget* window) {
-                                openDialog(*cluster, new ProducerDialog(*cluster, window));
-                            }});
+                            .run = promptStartProducer});
     registry.add(ActionInfo{.id = u"application.consume"_s,
                             .title = LoadGeneratorText::tr("Start consumers…"),
                             .menu = u"data"_s,
                             .group = 1,
                             .icon = u"groups"_s,
                             .disabledReason = disabledReason,
-                            .run = [](ClusterContext* cluster, QWidget* window) {
-                                openDialog(*cluster, new ConsumersDialog(*cluster, window));
-                            }});
+                            .run = promptStartConsumers});
     registry.add(ActionInfo{
         .id = u"application.sample"_s,
         .title = LoadGeneratorText::tr("Load sample"),

@@ -1,63 +1,148 @@
 #include "ui/features/load_generators/start_dialog.h"
 
-#include "ui/core/models/event_text.h"
+#include "api/rows/schema_registry_row.h"
+#include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
+#include "ui/features/records/editor/schema_picker.h"
 
-#include <QComboBox>
-#include <QDialog>
-#include <QLabel>
-#include <QSpinBox>
-#include <QVBoxLayout>
+#include <QCoreApplication>
+#include <array>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
-QComboBox* makeTopicBox(ClusterContext& cluster, QWidget* parent) {
-    auto* box = new QComboBox(parent);
-    box->setEditable(true);
-    box->setInsertPolicy(QComboBox::NoInsert);
+namespace {
+
+struct StartDialog {
+    Q_DECLARE_TR_FUNCTIONS(ui::StartDialog)
+};
+
+/// The delivery guarantee and acks, in the order of the combo box.
+constexpr std::array<std::pair<api::Delivery, std::int16_t>, 5> delivery_options{
+    {{api::Delivery::idempotent, -1},
+     {api::Delivery::transactional, -1},
+     {api::Delivery::plain, -1},
+     {api::Delivery::plain, 1},
+     {api::Delivery::plain, 0}}};
+
+QComboBox* addGeneratorTopic(FormLayout& form, const QString& label, ClusterContext& cluster) {
+    QStringList names;
     for (const auto& [key, row] : cluster.bridge().topics())
-        if (!row.internal) box->addItem(qt(key.name));
-    // On a topic's page, preselect that topic.
+        if (!row.internal) names << qt(key.name);
+    QComboBox* box = form.addEditableChoice(label, names);
     const Location& here = cluster.navigator().current();
-    if (here.page == "topic"_L1 && !here.path.isEmpty()) box->setCurrentText(here.path.front());
+    box->setCurrentText(here.page == "topic"_L1 && !here.path.isEmpty() ? here.path.front() : names.value(0));
+    form.require(box, StartDialog::tr("Choose a topic first."));
     return box;
 }
 
-QSpinBox* makeNumberBox(int minimum, int maximum, int value, const QString& suffix, const QString& special,
-                        QWidget* parent) {
-    auto* box = new QSpinBox(parent);
-    box->setRange(minimum, maximum);
-    box->setValue(value);
-    box->setStepType(QAbstractSpinBox::AdaptiveDecimalStepType);
-    box->setSuffix(suffix);
-    box->setSpecialValueText(special);
-    return box;
+QWidget* openStartDialog(DialogFrame* dialog, ClusterContext* cluster,
+                         QString (*disabledReason)(const ClusterContext&),
+                         const std::function<api::StartLoadGenerators()>& command) {
+    dialog->addRule([=] { return disabledReason(*cluster); });
+    QObject::connect(&cluster->bridge(), &SessionBridge::clusterChanged, dialog, &DialogFrame::validate);
+    QObject::connect(dialog, &QDialog::accepted, cluster, [cluster] { cluster->go(u"applications"_s); });
+    dialog->openWithCommand(*cluster, StartDialog::tr("Start"), command);
+    return dialog;
 }
 
-QLabel* addErrorLabel(QVBoxLayout* column, QWidget* parent) {
-    auto* line = new QLabel(parent);
-    line->setWordWrap(true);
-    style::setTone(line, style::Tone::bad);
-    line->hide();
-    column->addWidget(line);
-    return line;
+} // namespace
+
+QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
+    auto* dialog = new DialogFrame(
+        StartDialog::tr("Start a producer"),
+        StartDialog::tr("A real Kafka client produces sample orders to a topic and reports the results."),
+        window);
+    FormLayout& form = dialog->form();
+    const QComboBox* topic = addGeneratorTopic(form, StartDialog::tr("Topic"), *cluster);
+    QLineEdit* name = form.addLine(StartDialog::tr("Name"), u"order-service"_s);
+    name->setMaxLength(100);
+    form.require(name, StartDialog::tr("Enter a name first."));
+    const QSpinBox* rate = form.addNumber(StartDialog::tr("Rate"), {0, 1'000'000}, 100,
+                                          StartDialog::tr(" records/s"), StartDialog::tr("unlimited"));
+    QComboBox* subject =
+        form.addEditableChoice(StartDialog::tr("Value subject"), {}, StartDialog::tr("none: sample orders"));
+    subject->setToolTip(StartDialog::tr("Produce random records of this subject's latest schema"));
+    const bool hasRegistry = cluster->bridge().cluster().features.get<api::SchemaRegistryRow>().kind !=
+                             api::SchemaRegistryRow::Kind::none;
+    form.setFieldVisible(subject, hasRegistry);
+    if (hasRegistry) fillSubjects(cluster->bridge(), subject);
+    QSpinBox* size = form.addNumber(StartDialog::tr("Record size"), {0, api::ProducerPlan::max_size}, 0,
+                                    StartDialog::tr(" bytes"), StartDialog::tr("natural order size"));
+    form.onChange([=] {
+        enableUnless(size, subject->currentText().trimmed().isEmpty()
+                               ? QString()
+                               : StartDialog::tr("The schema determines the size."));
+    });
+    form.addRule(size, [size] {
+        constexpr int least = api::ProducerPlan::min_size;
+        return size->value() > 0 && size->value() < least
+                   ? StartDialog::tr("The minimum record size is %1 bytes.").arg(least)
+                   : QString();
+    });
+    const QSpinBox* keys = form.addNumber(StartDialog::tr("Keys"), {0, 10'000'000}, 1000,
+                                          StartDialog::tr(" distinct keys"), StartDialog::tr("none"));
+    const Choice* delivery = form.addChoice(
+        StartDialog::tr("Delivery"), Choice::numbered({StartDialog::tr("idempotent: once and in order"),
+                                                       StartDialog::tr("transactional: all or nothing"),
+                                                       StartDialog::tr("acks=all: duplicates possible"),
+                                                       StartDialog::tr("acks=1: leader only"),
+                                                       StartDialog::tr("acks=0: no acknowledgement")}));
+    const Choice* compression = form.addChoice(
+        StartDialog::tr("Compression"),
+        Choice::numbered({StartDialog::tr("none"), u"gzip"_s, u"snappy"_s, u"lz4"_s, u"zstd"_s}));
+    const QSpinBox* timeout =
+        form.addNumber(StartDialog::tr("Delivery timeout"), {1, 3600}, 120, StartDialog::tr(" s"));
+    return openStartDialog(dialog, cluster, produceDisabledReason, [=] {
+        api::ProducerPlan plan;
+        plan.topic = topic->currentText().trimmed().toStdString();
+        plan.rate = rate->value();
+        plan.value_subject = subject->currentText().trimmed().toStdString();
+        plan.size = plan.value_subject.empty() ? size->value() : 0;
+        plan.keys = keys->value();
+        std::tie(plan.delivery, plan.acks) = delivery_options[static_cast<std::size_t>(delivery->number())];
+        plan.compression = static_cast<api::Compression>(compression->number());
+        plan.timeout_ms = timeout->value() * 1000;
+        return api::StartLoadGenerators{name->text().trimmed().toStdString(), plan, 1};
+    });
 }
 
-void submitStart(ClusterContext& cluster, api::StartLoadGenerators command, QDialog* dialog,
-                 QLabel* failure) {
-    failure->hide();
-    cluster.bridge().submit(std::move(command), dialog,
-                            [&cluster, dialog, failure](const api::ResponseBody& response) {
-                                if (const auto* failed = response.get_if<api::Failed>()) {
-                                    failure->setText(failureMessage(*failed));
-                                    return failure->show();
-                                }
-                                dialog->accept();
-                                cluster.go(u"applications"_s);
-                            });
+QWidget* promptStartConsumers(ClusterContext* cluster, QWidget* window) {
+    auto* dialog = new DialogFrame(
+        StartDialog::tr("Start consumers"),
+        StartDialog::tr("Real Kafka clients share the partitions of a topic as members of one group."),
+        window);
+    FormLayout& form = dialog->form();
+    QComboBox* topics = addGeneratorTopic(form, StartDialog::tr("Topics"), *cluster);
+    form.setHint(topics, StartDialog::tr("Separate topics with commas"));
+    QLineEdit* group = form.addLine(StartDialog::tr("Group"), u"billing"_s);
+    group->setMaxLength(200);
+    form.require(group, StartDialog::tr("Enter a group ID first."));
+    const QSpinBox* count =
+        form.addNumber(StartDialog::tr("Members"), {1, api::StartLoadGenerators::max_count}, 2);
+    const QSpinBox* delay = form.addNumber(StartDialog::tr("Processing time"), {0, 60'000}, 0,
+                                           StartDialog::tr(" ms per record"), StartDialog::tr("none"));
+    const Choice* reset =
+        form.addChoice(StartDialog::tr("Auto offset reset"),
+                       Choice::numbered({StartDialog::tr("Earliest"), StartDialog::tr("Latest")}));
+    const Choice* assignor =
+        form.addChoice(StartDialog::tr("Assignor"),
+                       Choice::numbered({u"range"_s, u"roundrobin"_s, u"cooperative-sticky"_s}));
+    const QSpinBox* timeout =
+        form.addNumber(StartDialog::tr("Session timeout"), {1, 1800}, 45, StartDialog::tr(" s"));
+    return openStartDialog(dialog, cluster, consumeDisabledReason, [=] {
+        api::ConsumerPlan plan;
+        plan.group = group->text().trimmed().toStdString();
+        for (const QString& topic : topics->currentText().split(u','))
+            if (!topic.trimmed().isEmpty()) plan.topics.push_back(topic.trimmed().toStdString());
+        plan.assignor = assignor->currentText().toStdString();
+        plan.delay_ms = delay->value();
+        plan.session_ms = timeout->value() * 1000;
+        plan.from_beginning = reset->number() == 0;
+        return api::StartLoadGenerators{plan.group, plan, count->value()};
+    });
 }
 
 } // namespace ui

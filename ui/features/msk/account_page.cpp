@@ -1,6 +1,5 @@
 #include "ui/features/msk/account_page.h"
 
-#include "ui/core/panes/form_dialog.h"
 
 #include <QFormLayout>
 #include <QPlainTextEdit>
@@ -62,14 +61,10 @@ void AccountPage::showOutcome(const QString& error) {
     poll();
 }
 
-void AccountPage::openChangeDialog(FormDialog* dialog, const QString& actionLabel,
-                                   aws::OperationName operation,
-                                   std::function<void(QObject*, const Conclude&)> send) {
-    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
-    // Deletions get a danger button, which Enter does not trigger.
-    const bool deletes = dialog->form().rowCount() == 0 && operation.name.starts_with("Delete");
-    dialog->openWithAsyncAction(actionLabel, deletes ? "danger"_L1 : "primary"_L1,
-                                [=](const Conclude& conclude) { send(dialog, conclude); });
+DialogFrame::Kind AccountPage::kindOf(aws::OperationName operation) {
+    const bool destroys =
+        operation.name.starts_with("Delete") || operation.name == "UpdateClusterConfiguration";
+    return destroys ? DialogFrame::danger : DialogFrame::primary;
 }
 
 QString awsConstantText(const QString& constant) {

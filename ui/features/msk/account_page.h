@@ -3,14 +3,13 @@
 #pragma once
 
 #include "aws/types/riparium.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
 
 class QPlainTextEdit;
 
 namespace ui {
-
-class FormDialog;
 
 class AccountPage : public Page {
     Q_OBJECT
@@ -34,12 +33,11 @@ public:
     }
     /// Opens `dialog`, which sends the result of `makeRequest` when confirmed and shows any error.
     template <class Factory>
-    void change(FormDialog* dialog, const QString& actionLabel, Factory makeRequest,
+    void change(DialogFrame* dialog, const QString& actionLabel, Factory makeRequest,
                 Done<std::invoke_result_t<Factory>> done = {}) {
-        openChangeDialog(dialog, actionLabel, aws::AnyRequest(makeRequest()).name,
-                         [=, this](QObject* context, const Conclude& conclude) {
-                             sendChange(makeRequest(), context, done, conclude);
-                         });
+        connect(this, &QObject::destroyed, dialog, &QDialog::reject);
+        const auto send = [=, this] { sendChange(makeRequest(), dialog, done, dialog->beginWork()); };
+        dialog->openWithAction(cluster_, actionLabel, send, kindOf(aws::AnyRequest(makeRequest()).name));
     }
     /// Refreshes now and then every two seconds.
     void poll();
@@ -52,10 +50,9 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    /// Receives an error, which is empty after a success.
-    using Conclude = std::function<void(const QString&)>;
     template <class Request>
-    void sendChange(const Request& request, QObject* context, Done<Request> done, const Conclude& conclude) {
+    void sendChange(const Request& request, QObject* context, Done<Request> done,
+                    const DialogFrame::Completion& conclude) {
         const auto changed = [=, this](const typename Request::Response& response) {
             conclude({});
             if (done) done(response);
@@ -63,8 +60,8 @@ private:
         };
         cluster_.account().call(request, context, changed, conclude, region().toStdString());
     }
-    void openChangeDialog(FormDialog* dialog, const QString& actionLabel, aws::OperationName operation,
-                          std::function<void(QObject*, const Conclude&)> send);
+    /// An operation that can destroy data gets a danger button, which Enter does not trigger.
+    static DialogFrame::Kind kindOf(aws::OperationName operation);
     void showOutcome(const QString& error);
     void showError(const QString& message);
 

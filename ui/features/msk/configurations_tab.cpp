@@ -1,6 +1,5 @@
 #include "ui/features/msk/configurations_tab.h"
 
-#include "ui/core/panes/form_dialog.h"
 
 #include <QFormLayout>
 #include <QPlainTextEdit>
@@ -41,8 +40,7 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
             .configuration_info = {it->arn.toStdString(), it->number},
             .current_version = *clusterInfo_.current_version};
         page_.change(
-            new FormDialog(
-                page_.cluster(),
+            new DialogFrame(
                 tr("Apply %1, revision %2, to %3").arg(it->name).arg(it->number).arg(page_.cluster().name()),
                 tr("This starts a rolling restart. A shorter retention deletes records permanently."),
                 window()),
@@ -52,8 +50,8 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
         const Revision* it = selected();
         if (!it) return;
         page_.change(
-            new FormDialog(page_.cluster(), tr("Delete %1").arg(it->name),
-                           tr("All revisions are deleted. The configuration must not be in use."), window()),
+            new DialogFrame(tr("Delete %1").arg(it->name),
+                            tr("All revisions are deleted. The configuration must not be in use."), window()),
             tr("Delete"), [arn = it->arn] { return aws::kafka::DeleteConfiguration{arn.toStdString()}; });
     });
     QPushButton* add =
@@ -140,15 +138,15 @@ void ConfigurationsTab::showSelected() {
 }
 
 void ConfigurationsTab::edit(const Revision* from) {
-    auto* dialog = new FormDialog(page_.cluster(),
-                                  from ? tr("New revision of %1").arg(from->name) : tr("New configuration"),
-                                  tr("No cluster changes until it is applied."), window());
-    QLineEdit* name = from ? nullptr : dialog->addLine(tr("Name"), {}, u"production"_s);
+    auto* dialog = new DialogFrame(from ? tr("New revision of %1").arg(from->name) : tr("New configuration"),
+                                   tr("No cluster changes until it is applied."), window());
+    QLineEdit* name = from ? nullptr : dialog->form().addLine(tr("Name"), {}, u"production"_s);
+    if (name) dialog->form().require(name, tr("Enter a name."));
     QPlainTextEdit* properties = makeCodeEdit(tr("Settings"), dialog);
     properties->setPlainText(from ? from->properties()
                                   : u"auto.create.topics.enable=true\nnum.partitions=6\n"_s);
     properties->setMinimumWidth(fontMetrics().averageCharWidth() * 64);
-    dialog->form().addRow(tr("Settings"), properties);
+    dialog->form().add(tr("Settings"), properties);
     const auto request = [name, properties, arn = from ? from->arn : QString()]() -> aws::AnyRequest {
         const std::string base64 = properties->toPlainText().toUtf8().toBase64().toStdString();
         if (!name)

@@ -1,9 +1,7 @@
 #include "ui/features/msk/cost_page.h"
 
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/widgets/time_chart.h"
 
-#include <QCheckBox>
 #include <QGridLayout>
 #include <QLocale>
 #include <cmath>
@@ -253,12 +251,12 @@ void CostPage::showChart(const aws::riparium::CostReport& cost) {
 }
 
 void CostPage::editRate(const QString& item) {
-    auto* dialog = new FormDialog(cluster(), itemText(item),
-                                  tr("US dollars per unit, from the AWS price list for your region. Leave "
-                                     "empty to restore the list price."),
-                                  window());
-    QLineEdit* rate = dialog->addLine(
-        tr("Rate"), rates_[item].is_set() ? QString::number(*rates_[item], 'g', 8) : QString(), {});
+    auto* dialog = new DialogFrame(itemText(item),
+                                   tr("US dollars per unit, from the AWS price list for your region. Leave "
+                                      "empty to restore the list price."),
+                                   window());
+    QLineEdit* rate = dialog->form().addLine(
+        tr("Rate"), rates_[item].is_set() ? QString::number(*rates_[item], 'g', 8) : QString());
     change(dialog, tr("Save"), [item, rate] {
         QString typed = rate->text().remove(u'$').replace(u',', u'.').trimmed();
         if (typed.startsWith(u'.')) typed.prepend(u'0');

@@ -3,10 +3,8 @@
 #include "aws/types/iam.h"
 #include "aws/types/kafka.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/widgets/copy_field.h"
 
-#include <QFormLayout>
 #include <QJsonDocument>
 #include <QPlainTextEdit>
 
@@ -275,13 +273,13 @@ void IdentitiesPage::simulate() {
 }
 
 void IdentitiesPage::add() {
-    auto* dialog = new FormDialog(cluster(), tr("Add a user or a role"),
-                                  tr("It gets an editable policy for this cluster."), window());
-    QLineEdit* name = dialog->addLine(tr("Name"), {}, u"billing-app"_s);
-    auto* kind = new Choice(tr("Type"), {{tr("user"), u"User"_s}, {tr("role"), u"Role"_s}}, dialog);
-    auto* use = new Choice(tr("Template"), policyTemplateItems(), dialog);
-    dialog->form().addRow(tr("Type"), kind);
-    dialog->form().addRow(tr("Template"), use);
+    auto* dialog = new DialogFrame(tr("Add a user or a role"),
+                                   tr("It gets an editable policy for this cluster."), window());
+    QLineEdit* name = dialog->form().addLine(tr("Name"), {}, u"billing-app"_s);
+    dialog->form().require(name, tr("Enter a name."));
+    const Choice* kind =
+        dialog->form().addChoice(tr("Type"), {{tr("user"), u"User"_s}, {tr("role"), u"Role"_s}});
+    const Choice* use = dialog->form().addChoice(tr("Template"), policyTemplateItems());
     const auto named = [=] { return name->text().trimmed().toStdString(); };
     const auto create = [=]() -> CreateIdentity {
         if (kind->text() == "User") return {aws::iam::CreateUser{.user_name = named()}};
@@ -298,8 +296,8 @@ void IdentitiesPage::add() {
 }
 
 void IdentitiesPage::remove() {
-    auto* dialog = new FormDialog(
-        cluster(), tr("Remove %1?").arg(qt(*selected().name)),
+    auto* dialog = new DialogFrame(
+        tr("Remove %1?").arg(qt(*selected().name)),
         tr("Its policies and access keys are deleted too. Connected clients that use it lose all access."),
         window());
     change(dialog, tr("Remove"), [it = selected()]() -> aws::AnyRequest {
@@ -310,11 +308,11 @@ void IdentitiesPage::remove() {
 
 void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Credentials& credentials) {
     auto* dialog =
-        new FormDialog(cluster(), tr("Credentials of %1").arg(name),
-                       tr("Valid for 12 hours. Add this to ~/.aws/config and start the client with "
-                          "AWS_PROFILE=riparium-%1. Unset AWS_ACCESS_KEY_ID, which takes precedence.")
-                           .arg(name),
-                       window());
+        new DialogFrame(tr("Credentials of %1").arg(name),
+                        tr("Valid for 12 hours. Add this to ~/.aws/config and start the client with "
+                           "AWS_PROFILE=riparium-%1. Unset AWS_ACCESS_KEY_ID, which takes precedence.")
+                            .arg(name),
+                        window());
     auto* profile = new CopyField(tr("the profile"), CopyField::Lines::many, dialog);
     profile->setObjectName(u"profile"_s);
     profile->setText(
@@ -322,18 +320,15 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
             .arg(name, region(), endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
                  qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
                  qt(*credentials.session_token)));
-    profile->setMinimumWidth(fontMetrics().averageCharWidth() * 90);
-    dialog->form().addRow(profile);
-    if (endpoint_.isEmpty()) {
-        auto* note =
-            makeNote(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
-                        "the endpoint under AWS account to use it with the AWS CLI."),
-                     dialog);
-        dialog->form().addRow(note);
-    }
-    dialog->openWithAction(tr("Copy and close"), [profile] {
+    dialog->body().addWidget(profile);
+    if (endpoint_.isEmpty())
+        dialog->addText(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
+                           "the endpoint under AWS account to use it with the AWS CLI."),
+                        style::Tone::muted);
+    dialog->resizeInCharacters(100, 24);
+    dialog->openWithAction(cluster(), tr("Copy and close"), [dialog, profile] {
         profile->copy();
-        return QString();
+        dialog->accept();
     });
 }
 

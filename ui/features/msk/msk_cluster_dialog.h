@@ -3,20 +3,11 @@
 #pragma once
 
 #include "ui/core/bridge/account_link.h"
-
-#include <QDialog>
-
-class QCheckBox;
-class QFormLayout;
-class QLabel;
-class QLineEdit;
-class QSpinBox;
+#include "ui/core/panes/dialog_frame.h"
 
 namespace ui {
 
-class Choice;
-
-class MskClusterDialog : public QDialog {
+class MskClusterDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// The dialog deletes itself when it is closed.
@@ -27,16 +18,13 @@ private:
     void loadOptions();
     void updateForm();
     aws::AnyRequest request() const;
-    void showMessage(const QString& problem);
 
     AccountLink& account_;
-    QFormLayout* form_;
     QLineEdit* name_;
     Choice *clusterType_, *version_, *brokerType_, *zones_, *encryption_, *monitoring_;
     QSpinBox *brokers_, *storage_;
     QCheckBox *unauthenticated_, *iam_, *scram_, *prometheus_, *tiered_;
-    QLabel *price_, *errorLabel_;
-    QPushButton* create_;
+    QLabel *serverlessAccess_, *price_;
 };
 
 /// Prompts for a CloudFormation, Terraform or DescribeClusterV2 file and creates the cluster that it

@@ -1,12 +1,10 @@
 #include "ui/features/msk/msk_page.h"
 
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/features/msk/configurations_tab.h"
 
 #include <QGridLayout>
-#include <QLineEdit>
 
 namespace ui {
 
@@ -255,10 +253,9 @@ void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& 
 }
 
 void MskPage::addTag() {
-    auto* dialog =
-        new FormDialog(cluster(), tr("Add a tag"), tr("A tag with the same key is replaced."), window());
-    QLineEdit *key = dialog->addLine(tr("Key"), {}, u"team"_s),
-              *value = dialog->addLine(tr("Value"), {}, u"payments"_s);
+    auto* dialog = new DialogFrame(tr("Add a tag"), tr("A tag with the same key is replaced."), window());
+    QLineEdit *key = dialog->form().addLine(tr("Key"), {}, u"team"_s),
+              *value = dialog->form().addLine(tr("Value"), {}, u"payments"_s);
     change(dialog, tr("Add"), [=, this] {
         return aws::kafka::TagResource{arn(),
                                        {{key->text().trimmed().toStdString(), value->text().toStdString()}}};

@@ -1,12 +1,8 @@
 #include "ui/features/msk/replicator_dialog.h"
 
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/style/format.h"
 
-#include <QCheckBox>
 #include <QCoreApplication>
-#include <QFormLayout>
-#include <QLineEdit>
 #include <QRegularExpression>
 
 namespace ui {
@@ -25,17 +21,12 @@ class ReplicationFields {
 public:
     explicit ReplicationFields(base::JsonObject initial) : values_(std::move(initial)) {}
 
-    void addPatterns(FormDialog& dialog, const char* key, const QString& title, const QString& example) {
-        QLineEdit* line = dialog.addLine(title, patternsText(key), example);
-        line->setObjectName(qt(key));
-        patterns_.emplace_back(key, line);
+    void addPatterns(DialogFrame& dialog, const char* key, const QString& title, const QString& example) {
+        patterns_.emplace_back(key, withName(dialog.form().addLine(title, patternsText(key), example), key));
     }
-    void addSwitch(FormDialog& dialog, const char* key, const QString& title) {
-        auto* box = new QCheckBox(title, &dialog);
-        box->setObjectName(qt(key));
-        box->setChecked(base::flag_at(values_, key, true));
-        dialog.form().addRow(QString(), box);
-        switches_.emplace_back(key, box);
+    void addSwitch(DialogFrame& dialog, const char* key, const QString& title) {
+        switches_.emplace_back(
+            key, withName(dialog.form().addCheck(title, base::flag_at(values_, key, true)), key));
     }
     template <class Structure>
     Structure value() const {
@@ -62,7 +53,8 @@ private:
     std::vector<std::pair<const char*, QCheckBox*>> switches_;
 };
 
-ReplicationFields addTopicReplicationFields(FormDialog& dialog, const aws::kafka::TopicReplication& initial) {
+ReplicationFields addTopicReplicationFields(DialogFrame& dialog,
+                                            const aws::kafka::TopicReplication& initial) {
     ReplicationFields fields(base::to_json(initial));
     fields.addPatterns(dialog, "topicsToReplicate", ReplicatorDialog::tr("Topics"),
                        u"orders, payments\\..*"_s);
@@ -73,7 +65,7 @@ ReplicationFields addTopicReplicationFields(FormDialog& dialog, const aws::kafka
     return fields;
 }
 
-ReplicationFields addGroupReplicationFields(FormDialog& dialog,
+ReplicationFields addGroupReplicationFields(DialogFrame& dialog,
                                             const aws::kafka::ConsumerGroupReplication& initial) {
     ReplicationFields fields(base::to_json(initial));
     fields.addPatterns(dialog, "consumerGroupsToReplicate", ReplicatorDialog::tr("Consumer groups"), {});
@@ -83,14 +75,6 @@ ReplicationFields addGroupReplicationFields(FormDialog& dialog,
     fields.addSwitch(dialog, "synchroniseConsumerGroupOffsets",
                      ReplicatorDialog::tr("Synchronize group offsets"));
     return fields;
-}
-
-Choice* addReplicatorChoice(FormDialog& dialog, const QString& name, const QString& title,
-                            const Choice::Items& items) {
-    auto* choice = new Choice(title, items, &dialog);
-    choice->setObjectName(name);
-    dialog.form().addRow(title, choice);
-    return choice;
 }
 
 QString replicatorPatternsHint() {
@@ -115,14 +99,15 @@ QString replicatorClusterArn(const ReplicatorDescription& replicator, const QStr
 
 void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka::Cluster>& clusters,
                                 AccountPage::Done<aws::kafka::CreateReplicator> done) {
-    auto* dialog = new FormDialog(page.cluster(), ReplicatorDialog::tr("Create a replicator"),
-                                  replicatorPatternsHint(), page.window());
+    auto* dialog =
+        new DialogFrame(ReplicatorDialog::tr("Create a replicator"), replicatorPatternsHint(), page.window());
     Choice::Items items;
     for (const auto& cluster : clusters)
         items.emplaceBack(qt(*cluster.cluster_name), qt(*cluster.cluster_arn));
-    QLineEdit* name = dialog->addLine(ReplicatorDialog::tr("Name"), {}, u"orders-to-standby"_s);
-    Choice* source = addReplicatorChoice(*dialog, u"source"_s, ReplicatorDialog::tr("Source"), items);
-    Choice* target = addReplicatorChoice(*dialog, u"target"_s, ReplicatorDialog::tr("Target"), items);
+    QLineEdit* name = dialog->form().addLine(ReplicatorDialog::tr("Name"), {}, u"orders-to-standby"_s);
+    dialog->form().require(name, ReplicatorDialog::tr("Enter a name."));
+    Choice* source = withName(dialog->form().addChoice(ReplicatorDialog::tr("Source"), items), "source");
+    Choice* target = withName(dialog->form().addChoice(ReplicatorDialog::tr("Target"), items), "target");
     const auto keepApart = [](const Choice* chosen, Choice* other) {
         if (other->currentIndex() == chosen->currentIndex())
             other->setCurrentIndex(chosen->currentIndex() == 0 ? 1 : 0);
@@ -131,19 +116,22 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
     keepApart(source, target);
     QObject::connect(source, &Choice::changed, dialog, [=] { keepApart(source, target); });
     QObject::connect(target, &Choice::changed, dialog, [=] { keepApart(target, source); });
-    QLineEdit* role =
-        dialog->addLine(ReplicatorDialog::tr("Execution role"),
-                        u"arn:aws:iam::%1:role/msk-replicator"_s.arg(qt(page.arn()).section(u':', 4, 4)), {});
+    QLineEdit* role = dialog->form().addLine(
+        ReplicatorDialog::tr("Execution role"),
+        u"arn:aws:iam::%1:role/msk-replicator"_s.arg(qt(page.arn()).section(u':', 4, 4)));
     role->setToolTip(
         ReplicatorDialog::tr("The replicator has the permissions of this IAM role. If the role does "
                              "not exist and the account is not strict, it has the root's."));
-    Choice* position = addReplicatorChoice(
-        *dialog, u"startingPosition"_s, ReplicatorDialog::tr("Starting position"),
-        {{ReplicatorDialog::tr("Latest"), u"LATEST"_s}, {ReplicatorDialog::tr("Earliest"), u"EARLIEST"_s}});
-    Choice* naming = addReplicatorChoice(
-        *dialog, u"topicNames"_s, ReplicatorDialog::tr("Target topic names"),
-        {{ReplicatorDialog::tr("Prefixed with the source's alias"), u"PREFIXED_WITH_SOURCE_CLUSTER_ALIAS"_s},
-         {ReplicatorDialog::tr("Identical"), u"IDENTICAL"_s}});
+    Choice* position = withName(dialog->form().addChoice(ReplicatorDialog::tr("Starting position"),
+                                                         {{ReplicatorDialog::tr("Latest"), u"LATEST"_s},
+                                                          {ReplicatorDialog::tr("Earliest"), u"EARLIEST"_s}}),
+                                "startingPosition");
+    Choice* naming =
+        withName(dialog->form().addChoice(ReplicatorDialog::tr("Target topic names"),
+                                          {{ReplicatorDialog::tr("Prefixed with the source's alias"),
+                                            u"PREFIXED_WITH_SOURCE_CLUSTER_ALIAS"_s},
+                                           {ReplicatorDialog::tr("Identical"), u"IDENTICAL"_s}}),
+                 "topicNames");
     const std::vector<std::string> everything{".*"};
     const ReplicationFields topics = addTopicReplicationFields(*dialog, {.topics_to_replicate = everything});
     const ReplicationFields groups =
@@ -168,9 +156,8 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
 }
 
 void openEditReplicatorDialog(AccountPage& page, const ReplicatorDescription& replicator) {
-    auto* dialog =
-        new FormDialog(page.cluster(), ReplicatorDialog::tr("Edit %1").arg(qt(*replicator.replicator_name)),
-                       replicatorPatternsHint(), page.window());
+    auto* dialog = new DialogFrame(ReplicatorDialog::tr("Edit %1").arg(qt(*replicator.replicator_name)),
+                                   replicatorPatternsHint(), page.window());
     const auto info = replicationInfoOf(replicator);
     const ReplicationFields topics = addTopicReplicationFields(*dialog, *info.topic_replication);
     const ReplicationFields groups = addGroupReplicationFields(*dialog, *info.consumer_group_replication);

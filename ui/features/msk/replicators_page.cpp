@@ -1,12 +1,9 @@
 #include "ui/features/msk/replicators_page.h"
 
 #include "aws/types/monitoring.h"
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
 
 #include <QDateTime>
-#include <QLabel>
 #include <boost/json/value_from.hpp>
 
 namespace ui {
@@ -200,9 +197,9 @@ void ReplicatorsPage::confirmDelete() {
     const Replicator* it = selected();
     if (!it) return;
     change(
-        new FormDialog(cluster(), tr("Delete %1").arg(qt(*it->description.replicator_name)),
-                       tr("Replication stops. The topics and records that were copied stay on the target."),
-                       window()),
+        new DialogFrame(tr("Delete %1").arg(qt(*it->description.replicator_name)),
+                        tr("Replication stops. The topics and records that were copied stay on the target."),
+                        window()),
         tr("Delete"),
         [key = list_->key()] { return aws::kafka::DeleteReplicator{.replicator_arn = key.toStdString()}; });
 }

@@ -1,13 +1,12 @@
 #include "ui/features/partitions/partitions_tab.h"
 
 #include "api/commands/topic_commands.h"
-#include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 
 #include <QInputDialog>
+#include "ui/core/panes/dialog_frame.h"
 #include <algorithm>
 
 namespace ui {
@@ -70,25 +69,18 @@ void PartitionsTab::refresh() {
 
 void PartitionsTab::addPartitions() {
     const int now = model_.rowCount();
-    auto* dialog = new QInputDialog(window());
-    dialog->setWindowTitle(tr("Add partitions"));
-    dialog->setLabelText(tr("%1 has %2 partitions. Keys may map to other partitions afterwards,\nand the "
-                            "count cannot be reduced. New partition count:")
-                             .arg(topic_)
-                             .arg(now));
-    dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setIntRange(now + 1, std::max(now + 1, maxPartitions));
-    dialog->setIntValue(now + 1);
-    connect(dialog, &QInputDialog::intValueSelected, this, [this](int total) {
-        cluster_.bridge().submit(api::AddPartitions{topic_.toStdString(), total}, this,
-                                 [this](const api::ResponseBody& response) {
-                                     const auto* failed = response.get_if<api::Failed>();
-                                     if (!failed) return refresh();
-                                     note_->setText(failureMessage(*failed));
-                                     style::setTone(note_, style::Tone::bad);
-                                 });
+    auto* dialog =
+        new DialogFrame(tr("Add partitions"),
+                        tr("%1 has %2 partitions. Keys may map to other partitions afterwards, and the "
+                           "count cannot be reduced.")
+                            .arg(topic_)
+                            .arg(now),
+                        window());
+    const QSpinBox* total = dialog->form().addNumber(tr("New partition count"),
+                                                     {now + 1, std::max(now + 1, maxPartitions)}, now + 1);
+    dialog->openWithCommand(cluster_, tr("Add partitions"), [total, topic = topic_.toStdString()] {
+        return api::AddPartitions{topic, total->value()};
     });
-    openDialog(cluster_, dialog);
 }
 
 } // namespace ui

@@ -2,26 +2,16 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/replica_chips.h"
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partitions_model.h"
 
-#include <QCheckBox>
-#include <QComboBox>
-#include <QDialogButtonBox>
-#include <QDoubleSpinBox>
-#include <QHeaderView>
-#include <QLabel>
 #include <QProgressBar>
-#include <QPushButton>
-#include <QSpinBox>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <cmath>
 
 namespace ui {
@@ -81,7 +71,7 @@ QVariant MovesModel::headerData(int section, Qt::Orientation orientation, int ro
 
 void ReassignDialog::drain(ClusterContext& cluster, std::int32_t broker, QWidget* parent, bool remove) {
     auto* dialog = new ReassignDialog(cluster, Goal::drain, parent);
-    dialog->setBroker(broker);
+    dialog->broker_->choose(broker);
     dialog->remove_->setChecked(remove);
     showDialog(cluster, dialog);
 }
@@ -91,90 +81,55 @@ void ReassignDialog::show(ClusterContext& cluster, QWidget* parent) {
 }
 
 ReassignDialog::ReassignDialog(ClusterContext& cluster, Goal goal, QWidget* parent)
-    : QDialog(parent), cluster_(cluster), model_(cluster.bridge()) {
+    : DialogFrame(tr("Reassign partitions"), {}, parent), cluster_(cluster), model_(cluster.bridge()) {
     setObjectName(u"reassign"_s);
-    setWindowTitle(tr("Reassign partitions"));
-    auto* column = beginDialog(this, windowTitle());
-    errorLabel_ = new QLabel(this);
-    errorLabel_->setWordWrap(true);
-    style::setTone(errorLabel_, style::Tone::bad);
-    errorLabel_->hide();
-    auto* choices = buildChoices();
-    stack_ = new QStackedWidget(this);
+    addChoices();
+    goal_->choose(static_cast<int>(goal));
+    body().addWidget(stack_ = new QStackedWidget(this), 1);
     stack_->addWidget(buildPlan());
     stack_->addWidget(buildProgress());
-    auto* buttons = new QDialogButtonBox(this);
-    auto* close = buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
-    submitButton_ = buttons->addButton(tr("Reassign"), QDialogButtonBox::ActionRole);
-    submitButton_->setObjectName(u"move"_s);
-    style::setKind(submitButton_, "primary"_L1);
-    close->setDefault(true);
-    connect(submitButton_, &QPushButton::clicked, this, &ReassignDialog::start);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    column->addWidget(choices);
-    column->addWidget(stack_, 1);
-    column->addWidget(errorLabel_);
-    column->addWidget(buttons);
-    resize(760, 560);
-    goal_->setCurrentIndex(static_cast<int>(goal));
+    addRule([this] { return reassignDisabledReason(cluster_); });
+    addRule([this] {
+        if (this->goal() == Goal::drain && plan_.partitions_lacking_brokers > 0)
+            return tr("The other brokers cannot take all replicas. Add a broker first.");
+        return plan_.moves.empty() && !removesBroker() ? tr("Nothing to reassign.") : QString();
+    });
+    withName(setSubmit({}, [this] { start(); }), "move");
+    setEnterButton(nullptr);
+    dismissButton()->setText(tr("Close"));
+    resize(760, 600);
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(300);
-    connect(&refreshTimer_, &QTimer::timeout, this, [this] { started_ ? refreshProgress() : refresh(); });
+    connect(&refreshTimer_, &QTimer::timeout, this, &ReassignDialog::refresh);
     const auto soon = [this] {
         if (!refreshTimer_.isActive()) refreshTimer_.start();
     };
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, soon);
-    refresh();
+    form().onChange([this] { refresh(); });
 }
 
-QWidget* ReassignDialog::buildChoices() {
-    auto* box = new QWidget(this);
-    goal_ = new QComboBox(box);
-    goal_->setObjectName(u"goal"_s);
-    goal_->setAccessibleName(tr("Goal"));
-    goal_->addItems(
-        {tr("Drain a broker"), tr("Balance across all brokers"), tr("Change the replication factor")});
-    broker_ = new QComboBox(box);
-    broker_->setObjectName(u"drainBroker"_s);
-    broker_->setAccessibleName(tr("Broker to drain"));
+void ReassignDialog::addChoices() {
+    goal_ = withName(
+        form().addChoice(tr("Goal"), Choice::numbered({tr("Drain a broker"), tr("Balance across all brokers"),
+                                                       tr("Change the replication factor")})),
+        "goal");
+    Choice::Items brokers;
     for (const auto& [key, row] : cluster_.bridge().brokers())
-        broker_->addItem(
-            tr("Broker %1 in AZ %2").arg(QString::number(key.id), QString::fromStdString(row.az)), key.id);
-    topic_ = new QComboBox(box);
-    topic_->setAccessibleName(tr("Topic"));
-    topic_->addItem(tr("All topics"));
-    for (const auto& [key, row] : cluster_.bridge().topics())
-        topic_->addItem(QString::fromStdString(key.name), true);
-    replicationFactor_ = new QSpinBox(box);
-    replicationFactor_->setAccessibleName(tr("Replication factor"));
-    replicationFactor_->setRange(1, std::max<int>(1, static_cast<int>(cluster_.bridge().brokers().size())));
-    replicationFactor_->setSuffix(tr(" replicas"));
-    replicationFactor_->setValue(3);
-    remove_ = new QCheckBox(tr("then remove it from the cluster"), box);
-    throttle_ = new QDoubleSpinBox(box);
-    throttle_->setObjectName(u"throttle"_s);
-    throttle_->setAccessibleName(tr("Throttle"));
+        brokers.emplaceBack(tr("Broker %1 in AZ %2").arg(QString::number(key.id), qt(row.az)), key.id);
+    remove_ = new QCheckBox(tr("then remove it from the cluster"));
+    broker_ = withName(form().add(tr("Broker"), new Choice(tr("Broker to drain"), brokers, this), {remove_}),
+                       "drainBroker");
+    if (!cluster_.bridge().cluster().capabilities.local_cluster) remove_->hide();
+    topic_ = form().addChoice(tr("Topic"), topicItems(cluster_.bridge(), tr("All topics")));
+    replicationFactor_ = form().addNumber(tr("Replication factor"), {1, std::max(1, int(brokers.size()))}, 3);
+    throttle_ = withName(form().add(tr("Throttle"), new QDoubleSpinBox), "throttle");
     throttle_->setRange(0, 10'000);
     throttle_->setDecimals(1);
-    throttle_->setPrefix(tr("at most "));
     throttle_->setSuffix(tr(" MB/s"));
     throttle_->setSpecialValueText(tr("no throttle"));
     throttle_->setToolTip(tr("Replication throttle for each broker, inbound and outbound"));
-    auto* line = new QHBoxLayout(box);
-    line->setContentsMargins(0, 0, 0, 0);
-    for (QWidget* it :
-         {static_cast<QWidget*>(goal_), static_cast<QWidget*>(broker_), static_cast<QWidget*>(topic_),
-          static_cast<QWidget*>(replicationFactor_), static_cast<QWidget*>(remove_)})
-        line->addWidget(it);
-    line->addStretch(1);
-    line->addWidget(throttle_);
-    for (QComboBox* it : {goal_, broker_, topic_})
-        connect(it, &QComboBox::currentIndexChanged, this, &ReassignDialog::refresh);
-    connect(replicationFactor_, &QSpinBox::valueChanged, this, &ReassignDialog::refresh);
-    connect(remove_, &QCheckBox::toggled, this, &ReassignDialog::refresh);
-    return box;
 }
 
 QWidget* ReassignDialog::buildPlan() {
@@ -185,17 +140,17 @@ QWidget* ReassignDialog::buildPlan() {
     brokerLoadLabel_->setWordWrap(true);
     brokerLoadLabel_->setTextFormat(Qt::RichText);
     style::styleLabel(brokerLoadLabel_, style::Text::caption, style::Tone::muted);
-    table_ = new DataTable(QString(), page);
-    table_->setAccessibleName(tr("Replicas before and after"));
-    table_->setUp(&model_, {-130, 220, 220, 90}, false);
-    auto* chips = new ReplicaDelegate(table_);
-    table_->setItemDelegateForColumn(MovesModel::before, chips);
-    table_->setItemDelegateForColumn(MovesModel::after, chips);
+    auto* table = new DataTable(QString(), page);
+    table->setAccessibleName(tr("Replicas before and after"));
+    table->setUp(&model_, {-130, 220, 220, 90}, false);
+    auto* chips = new ReplicaDelegate(table);
+    table->setItemDelegateForColumn(MovesModel::before, chips);
+    table->setItemDelegateForColumn(MovesModel::after, chips);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(summary_);
     column->addWidget(brokerLoadLabel_);
-    column->addWidget(table_, 1);
+    column->addWidget(table, 1);
     return page;
 }
 
@@ -217,27 +172,16 @@ QWidget* ReassignDialog::buildProgress() {
     return page;
 }
 
-void ReassignDialog::setBroker(std::int32_t broker) {
-    const int at = broker_->findData(broker);
-    if (at >= 0) broker_->setCurrentIndex(at);
-}
-
-std::int32_t ReassignDialog::brokerToDrain() const {
-    return broker_->currentData().toInt();
-}
-
 api::ReassignPlan ReassignDialog::makePlan() const {
     const api::RowStore& rows = cluster_.bridge().rows();
-    const auto goal = static_cast<Goal>(goal_->currentIndex());
-    if (goal == Goal::drain) return api::plan_drain(rows, brokerToDrain());
+    if (goal() == Goal::drain) return api::plan_drain(rows, broker_->number());
     api::PlanRequest request;
-    const bool one = topic_->currentData().toBool();
-    const std::string topic = topic_->currentText().toStdString();
+    const std::string topic = topic_->text();
     for (const auto& [key, row] : rows.partitions)
-        if (!one || key.topic == topic) request.partitions.push_back(key);
+        if (topic.empty() || key.topic == topic) request.partitions.push_back(key);
     if (request.partitions.empty()) return {};
-    if (goal == Goal::factor) request.replication_factor = replicationFactor_->value();
-    return api::plan_moves(rows, request, goal == Goal::spread);
+    if (goal() == Goal::factor) request.replication_factor = replicationFactor_->value();
+    return api::plan_moves(rows, request, goal() == Goal::spread);
 }
 
 QString ReassignDialog::brokerLoadText() const {
@@ -254,15 +198,13 @@ QString ReassignDialog::brokerLoadText() const {
 }
 
 void ReassignDialog::refresh() {
-    const auto goal = static_cast<Goal>(goal_->currentIndex());
-    broker_->setVisible(goal == Goal::drain);
-    remove_->setVisible(goal == Goal::drain && cluster_.bridge().cluster().capabilities.local_cluster);
-    topic_->setVisible(goal != Goal::drain);
-    replicationFactor_->setVisible(goal == Goal::factor);
+    if (started_) return refreshProgress();
+    form().setFieldVisible(broker_, goal() == Goal::drain);
+    form().setFieldVisible(topic_, goal() != Goal::drain);
+    form().setFieldVisible(replicationFactor_, goal() == Goal::factor);
     plan_ = makePlan();
     model_.set(plan_.moves);
     const auto moves = static_cast<qint64>(plan_.moves.size());
-    const bool removes = goal == Goal::drain && remove_->isChecked();
     QString summaryText = moves == 0
                               ? tr("Nothing to reassign.")
                               : tr("%1 partitions will be reassigned, copying %2. Reads and writes continue.")
@@ -274,38 +216,29 @@ void ReassignDialog::refresh() {
     style::setTone(summary_,
                    plan_.partitions_lacking_brokers > 0 ? style::Tone::warning : style::Tone::normal);
     brokerLoadLabel_->setText(brokerLoadText());
-    submitButton_->setText(removes ? tr("Drain and remove broker %1").arg(brokerToDrain())
-                                   : tr("Reassign %1 partitions").arg(format::number(moves)));
-    const bool blocked = goal == Goal::drain && plan_.partitions_lacking_brokers > 0;
-    enableUnless(submitButton_, !reassignDisabledReason(cluster_).isEmpty() ? reassignDisabledReason(cluster_)
-                                : blocked
-                                    ? tr("The other brokers cannot take all replicas. Add a broker first.")
-                                : moves == 0 && !removes ? tr("Nothing to reassign.")
-                                                         : QString());
+    submitButton()->setText(removesBroker() ? tr("Drain and remove broker %1").arg(broker_->number())
+                                            : tr("Reassign %1 partitions").arg(format::number(moves)));
+    validate();
 }
 
 void ReassignDialog::start() {
     const auto throttle = static_cast<std::int64_t>(std::llround(throttle_->value() * 1e6));
-    const bool removes = static_cast<Goal>(goal_->currentIndex()) == Goal::drain && remove_->isChecked();
-    api::Command command = removes ? api::Command(api::RemoveBroker{brokerToDrain(), throttle})
-                                   : api::Command(plan_.command(throttle));
-    errorLabel_->hide();
-    submitButton_->setEnabled(false);
+    api::Command command = removesBroker() ? api::Command(api::RemoveBroker{broker_->number(), throttle})
+                                           : api::Command(plan_.command(throttle));
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         hasResponse_ = true;
         if (const auto* failed = response.get_if<api::Failed>()) {
-            errorLabel_->setText(failureMessage(*failed));
-            errorLabel_->show();
+            showError(failureMessage(*failed));
             started_ = false;
             stack_->setCurrentIndex(0);
-            return refresh();
+            submitButton()->show();
         }
-        refreshProgress();
+        refresh();
     });
     started_ = true;
     hasResponse_ = false;
     stack_->setCurrentIndex(1);
-    submitButton_->hide();
+    submitButton()->hide();
     refreshProgress();
 }
 
@@ -341,12 +274,8 @@ void ReassignDialog::cancelMoves() {
     cancel_->setEnabled(false);
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         cancel_->setEnabled(true);
-        if (const auto* failed = response.get_if<api::Failed>()) {
-            errorLabel_->setText(failureMessage(*failed));
-            errorLabel_->show();
-            return;
-        }
-        errorLabel_->hide();
+        if (const auto* failed = response.get_if<api::Failed>()) return showError(failureMessage(*failed));
+        showError({});
         progressText_->setText(
             tr("Pending reassignments were cancelled. Those partitions keep their original replicas."));
         cancel_->hide();

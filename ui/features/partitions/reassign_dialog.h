@@ -3,25 +3,15 @@
 // previews the plan, applies an optional throttle and shows progress. UI thread.
 
 #include "api/analysis/reassign_plan.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
 #include <QAbstractTableModel>
-#include <QDialog>
 #include <QTimer>
 
-class QCheckBox;
-class QComboBox;
-class QDoubleSpinBox;
-class QLabel;
-class QListWidget;
 class QProgressBar;
-class QPushButton;
-class QSpinBox;
 class QStackedWidget;
 
 namespace ui {
-
-class DataTable;
 
 /// The moves of a plan: partition, replicas before, replicas after, bytes to copy.
 class MovesModel : public QAbstractTableModel {
@@ -42,7 +32,7 @@ private:
     std::vector<api::PlannedMove> moves_;
 };
 
-class ReassignDialog : public QDialog {
+class ReassignDialog : public DialogFrame {
     Q_OBJECT
 public:
     enum class Goal { drain, spread, factor };
@@ -52,10 +42,9 @@ public:
     static void drain(ClusterContext& cluster, std::int32_t broker, QWidget* parent, bool remove = false);
     static void show(ClusterContext& cluster, QWidget* parent);
     const api::ReassignPlan& plan() const { return plan_; }
-    void setBroker(std::int32_t broker);
 
 private:
-    QWidget* buildChoices();
+    void addChoices();
     QWidget* buildPlan();
     QWidget* buildProgress();
     void refresh();
@@ -63,27 +52,23 @@ private:
     void start();
     void cancelMoves();
     api::ReassignPlan makePlan() const;
-    std::int32_t brokerToDrain() const;
+    Goal goal() const { return static_cast<Goal>(goal_->number()); }
+    bool removesBroker() const { return goal() == Goal::drain && remove_->isChecked(); }
     QString brokerLoadText() const;
 
     ClusterContext& cluster_;
     api::ReassignPlan plan_;
     MovesModel model_;
-    QComboBox* goal_ = nullptr;
-    QComboBox* broker_ = nullptr;
-    QComboBox* topic_ = nullptr;
+    Choice *goal_, *broker_, *topic_;
     QSpinBox* replicationFactor_ = nullptr;
     QCheckBox* remove_ = nullptr;
     QDoubleSpinBox* throttle_ = nullptr;
     QLabel* summary_ = nullptr;
     QLabel* brokerLoadLabel_ = nullptr;
-    QLabel* errorLabel_ = nullptr;
-    DataTable* table_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     QLabel* progressText_ = nullptr;
     QProgressBar* progress_ = nullptr;
     QPushButton* cancel_ = nullptr;
-    QPushButton* submitButton_ = nullptr;
     QTimer refreshTimer_;
     bool started_ = false;
     bool hasResponse_ = false;

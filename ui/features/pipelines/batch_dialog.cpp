@@ -2,17 +2,14 @@
 
 #include "aws/types/riparium.h"
 #include "ui/core/models/record_text.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/log_view.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 #include <QJsonDocument>
-#include <QLabel>
 #include <QTabWidget>
 
 namespace ui {
@@ -25,7 +22,7 @@ LineCell eventBytesCell(const QByteArray& bytes) {
     return {cellText(base::as_bytes(std::string_view(bytes.constData(), std::size_t(bytes.size()))))};
 }
 
-class BatchDialog : public QDialog {
+class BatchDialog : public DialogFrame {
     Q_DECLARE_TR_FUNCTIONS(ui::BatchDialog)
 public:
     BatchDialog(AccountLink& account, const PipelineStatus& pipeline, const pipelines::BatchSummary& batch,
@@ -50,16 +47,13 @@ private:
 
 BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
                          const pipelines::BatchSummary& batch, QWidget* parent)
-    : QDialog(parent), account_(account), replayRequest_{pipeline.id, batch.id} {
+    : DialogFrame(tr("Batch %1 of %2").arg(format::id(batch.id), pipelineName(pipeline)),
+                  tr("Replay invokes the function with the same event. It commits no offsets."), parent),
+      account_(account), replayRequest_{pipeline.id, batch.id} {
     setObjectName(u"batchDialog"_s);
-    QVBoxLayout* column =
-        beginDialog(this, tr("Batch %1 of %2").arg(format::id(batch.id), pipelineName(pipeline)),
-                    tr("Replay invokes the function with the same event. It commits no offsets."));
-    column->addWidget(status_ = new QLabel(this));
-    status_->setObjectName(u"batchStatus"_s);
-    status_->setWordWrap(true);
+    status_ = withName(addText({}), "batchStatus");
     showStatus(qt(batch.error), style::Tone::bad);
-    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    body().addWidget(tabs_ = new QTabWidget(this), 1);
     records_ = new TableCard(u"batchRecords"_s, tr("Records"),
                              {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}},
                              {120, 80, 120, -200}, this);
@@ -68,14 +62,12 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
     tabs_->addTab(response_ = new LogTextView(tr("Response"), this), tr("Response"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
     response_->setObjectName(u"batchResponse"_s);
-    save_ = makeButton(tr("Save event…"), "saveEvent", this,
-                       [this] { saveAs(this, u"event.json"_s, event_, true); });
-    replay_ = makeButton(tr("Replay"), "replayBatch", this, [this] { replay(); });
-    QPushButton* close = makeButton(tr("Close"), "closeBatch", this, [this] { reject(); });
+    save_ = addButton(
+        tr("Save event…"), "saveEvent", [this] { saveAs(this, u"event.json"_s, event_, true); },
+        QDialogButtonBox::ResetRole);
+    replay_ = addButton(tr("Replay"), "replayBatch", [this] { replay(); }, QDialogButtonBox::AcceptRole);
     style::setKind(replay_, "primary"_L1);
-    close->setDefault(true);
     for (QPushButton* button : {save_, replay_}) button->setEnabled(false);
-    column->addLayout(lineOf({save_}, {close, replay_}));
     resize(780, 520);
     account.call(
         aws::riparium::GetBatch{pipeline.id, batch.id}, this,
@@ -102,24 +94,23 @@ void BatchDialog::showBatch(const aws::riparium::BatchContent& response) {
 void BatchDialog::replay() {
     replay_->setEnabled(false);
     showStatus(tr("Invoking the function…"), style::Tone::muted);
-    const auto finish = [this](const QString& text, style::Tone tone = style::Tone::bad) {
+    const auto report = [this](const QString& text, style::Tone tone = style::Tone::bad) {
         replay_->setEnabled(true);
         showStatus(text, tone);
     };
-    const auto replayed = [this, finish](const aws::riparium::ReplayResult& response) {
+    const auto replayed = [this, report](const aws::riparium::ReplayResult& response) {
         showPayload(*response_, qt(*response.response));
         showPayload(*log_, qt(*response.log));
         tabs_->setCurrentWidget(response_);
         const QString error = qt(*response.function_error);
-        if (!error.isEmpty()) return finish(tr("The replay failed: %1").arg(error));
-        finish(tr("The replay succeeded."), style::Tone::ok);
+        if (!error.isEmpty()) return report(tr("The replay failed: %1").arg(error));
+        report(tr("The replay succeeded."), style::Tone::ok);
     };
-    account_.call(replayRequest_, this, replayed, finish);
+    account_.call(replayRequest_, this, replayed, report);
 }
 
 void BatchDialog::showStatus(const QString& text, style::Tone tone) {
-    status_->setText(text.left(600));
-    status_->setVisible(!text.isEmpty());
+    setOptionalText(status_, text.left(600));
     style::setTone(status_, tone);
 }
 

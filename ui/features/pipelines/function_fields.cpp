@@ -2,30 +2,12 @@
 
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/install_dialog.h"
-
-#include <QFormLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QSpinBox>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
-
-QComboBox* makeEditableChoice(const char* name, const QString& title, QWidget* parent) {
-    auto* box = new QComboBox(parent);
-    box->setObjectName(QLatin1StringView(name));
-    box->setAccessibleName(title);
-    box->setEditable(true);
-    box->setInsertPolicy(QComboBox::NoInsert);
-    box->setCompleter(nullptr); // It would turn the new name "order" into "orders".
-    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    return box;
-}
 
 void setSuggestions(QComboBox& box, const QStringList& items) {
     const QSignalBlocker blocker(box);
@@ -36,35 +18,25 @@ void setSuggestions(QComboBox& box, const QStringList& items) {
     box.setEditText(text);
 }
 
-FunctionFields::FunctionFields(ClusterContext& cluster, QFormLayout& rows, const QString& title,
-                               bool optional)
+FunctionFields::FunctionFields(ClusterContext& cluster, FormLayout& rows, const QString& title, bool optional)
     : QObject(rows.parentWidget()), cluster_(cluster), rows_(rows) {
     QWidget* owner = rows.parentWidget();
     Choice::Items kinds{{tr("Local command"), int(FunctionForm::Kind::command)},
                         {tr("Local URL"), int(FunctionForm::Kind::url)},
                         {tr("Function in the AWS emulator"), int(FunctionForm::Kind::emulator)}};
     if (optional) kinds.prepend({tr("None"), int(FunctionForm::Kind::none)});
-    rows.addRow(title, kind_ = new Choice(title, kinds, owner));
-    kind_->setObjectName(u"functionKind"_s);
-    rows.addRow(tr("Function name"), name_ = makeEditableChoice("functionName", tr("Function name"), owner));
-    rows.addRow(tr("Command"), location_ = new QLineEdit(owner));
-    location_->setObjectName(u"functionLocation"_s);
-    rows.addRow(tr("Timeout"), timeout_ = new QSpinBox(owner));
-    timeout_->setRange(1, 86'400); // More than AWS allows, for debugging.
-    timeout_->setValue(FunctionForm().timeoutSeconds);
-    timeout_->setSuffix(u" s"_s);
-    timeout_->setAccessibleName(tr("Timeout"));
+    kind_ = withName(rows.addChoice(title, kinds), "functionKind");
+    name_ = withName(rows.addEditableChoice(tr("Function name"), {}), "functionName");
+    location_ = withName(rows.addLine(tr("Command")), "functionLocation");
+    // More than AWS allows, for debugging.
+    timeout_ = rows.addNumber(tr("Timeout"), {1, 86'400}, FunctionForm().timeoutSeconds, u" s"_s);
     timeout_->setToolTip(tr("Allow enough time for breakpoints if the handler runs under a debugger."));
-    rows.addRow(QString(), hint_ = new QLabel(owner));
-    hint_->setWordWrap(true);
-    style::styleLabel(hint_, style::Text::caption, style::Tone::muted);
     install_ = makeButton(tr("Install the AWS emulator…"), "installEmulator", owner, [this] {
         promptInstall(cluster_.account(), install_, awsEmulatorComponent,
                       tr("The AWS emulator runs Lambda functions."), [this] { showKind(); });
     });
-    install_->setAutoDefault(false);
     install_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    rows.addRow(QString(), install_);
+    rows.add({}, install_);
     connect(kind_, &Choice::changed, this, &FunctionFields::showKind);
     connect(name_, &QComboBox::textActivated, this, [this](const QString& name) {
         if (form().isLocal()) showLocalFunction(name);
@@ -97,18 +69,19 @@ void FunctionFields::choose(const QString& name) {
 
 void FunctionFields::showKind() {
     const bool isLocal = form().isLocal(), isUrl = kind() == FunctionForm::Kind::url;
-    rows_.setRowVisible(name_, kind() != FunctionForm::Kind::none);
-    rows_.setRowVisible(hint_, kind() != FunctionForm::Kind::none);
-    rows_.setRowVisible(location_, isLocal);
-    rows_.setRowVisible(timeout_, isLocal);
-    rows_.setRowVisible(install_, false);
+    rows_.setFieldVisible(name_, kind() != FunctionForm::Kind::none);
+    rows_.setFieldVisible(location_, isLocal);
+    rows_.setFieldVisible(timeout_, isLocal);
+    rows_.setFieldVisible(install_, false);
     if (kind() == FunctionForm::Kind::emulator) return loadEmulatorFunctions();
     const QString label = isUrl ? u"URL"_s : tr("Command");
-    static_cast<QLabel*>(rows_.labelForField(location_))->setText(label);
+    static_cast<QLabel*>(rows_.labelForField(location_->parentWidget()))->setText(label);
     location_->setAccessibleName(label);
     location_->setPlaceholderText(isUrl ? u"http://localhost:8080/"_s : u"python3 ~/handler.py"_s);
-    hint_->setText(isUrl ? tr("Each event is sent as a POST. The response's body is the function's result.")
-                         : tr("The command reads one event from standard input and prints its result."));
+    rows_.setHint(kind_,
+                  !isLocal ? QString()
+                  : isUrl  ? tr("Each event is sent as a POST. The response's body is the function's result.")
+                           : tr("The command reads one event from standard input and prints its result."));
     QStringList names;
     for (const FunctionForm& function : localFunctions_) names << function.name;
     setSuggestions(*name_, names);
@@ -136,10 +109,10 @@ void FunctionFields::loadEmulatorFunctions() {
     // The user may have chosen another kind by the time that a response arrives.
     const auto show = [this](const QString& hint, const QStringList& names = {}, bool needsInstall = false) {
         if (kind() != FunctionForm::Kind::emulator) return;
-        hint_->setText(hint);
+        rows_.setHint(kind_, hint);
         setSuggestions(*name_, names);
         if (name_->currentText().isEmpty()) name_->setEditText(names.value(0));
-        rows_.setRowVisible(install_, needsInstall);
+        rows_.setFieldVisible(install_, needsInstall);
     };
     const auto listed = [show](const aws::riparium::FunctionList& response) {
         QStringList names;

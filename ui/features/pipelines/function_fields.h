@@ -3,14 +3,10 @@
 #pragma once
 
 #include "ui/core/panes/cluster_context.h"
-#include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/form_layout.h"
 #include "ui/features/pipelines/pipeline_requests.h"
 
-class QFormLayout;
-class QLabel;
-class QLineEdit;
 class QPushButton;
-class QSpinBox;
 
 namespace ui {
 
@@ -19,7 +15,7 @@ class FunctionFields : public QObject {
 public:
     /// Appends the rows to `rows`, which must already belong to a widget. That widget owns this object.
     /// `title` labels the first row. If the function is `optional`, none is chosen at first.
-    FunctionFields(ClusterContext& cluster, QFormLayout& rows, const QString& title, bool optional);
+    FunctionFields(ClusterContext& cluster, FormLayout& rows, const QString& title, bool optional);
 
     FunctionForm form() const;
     /// Whether the rows show a local function exactly as it is stored.
@@ -37,20 +33,17 @@ private:
     void loadEmulatorFunctions();
 
     ClusterContext& cluster_;
-    QFormLayout& rows_;
+    FormLayout& rows_;
     std::vector<FunctionForm> localFunctions_;
     QString chosenName_;
     Choice* kind_;
     QComboBox* name_;
     QLineEdit* location_;
     QSpinBox* timeout_;
-    QLabel* hint_;
     QPushButton* install_;
 };
 
-/// A combo box that also accepts typed text. `name` is the object name, and `title` the accessible name.
-QComboBox* makeEditableChoice(const char* name, const QString& title, QWidget* parent);
-/// Replaces its items, and keeps the text.
+/// Replaces the items of an editable combo box, and keeps the text.
 void setSuggestions(QComboBox& box, const QStringList& items);
 
 } // namespace ui

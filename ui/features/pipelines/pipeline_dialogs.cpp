@@ -1,19 +1,13 @@
 #include "ui/features/pipelines/pipeline_dialogs.h"
 
-#include "ui/core/panes/form_dialog.h"
-#include "ui/core/panes/reasons.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/time_edit.h"
 #include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/function_fields.h"
 
-#include <QCheckBox>
 #include <QCoreApplication>
-#include <QFormLayout>
-#include <QLabel>
 #include <QPlainTextEdit>
-#include <QSpinBox>
 #include <QTabWidget>
 
 namespace ui {
@@ -22,15 +16,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A form with tabs. The add functions append a row to the tab that was added last.
-class PipelineDialog : public FormDialog {
+/// A form with tabs.
+class PipelineDialog : public DialogFrame {
     Q_DECLARE_TR_FUNCTIONS(ui::PipelineDialog)
 public:
     PipelineDialog(ClusterContext& cluster, const QString& title, const QString& what, QWidget* parent)
-        : FormDialog(cluster, title, what, parent), context_(cluster), tabs_(new QTabWidget(this)) {
-        setMinimumWidth(fontMetrics().averageCharWidth() * 90);
+        : DialogFrame(title, what, parent), context_(cluster), tabs_(new QTabWidget(this)) {
+        resizeInCharacters(96);
         tabs_->setUsesScrollButtons(false);
-        form().addRow(tabs_);
+        body().addWidget(tabs_);
     }
 
 protected:
@@ -40,59 +34,28 @@ protected:
     virtual bool isEditing() const = 0;
 
     void openForm() {
-        openWithAsyncAction(isEditing() ? tr("Save") : tr("Create"), "primary"_L1,
-                            [this](const auto& conclude) {
-                                if (const QString found = mistake(); !found.isEmpty()) return conclude(found);
-                                callInOrder(context_.account(), requests(), this, conclude);
-                            });
+        addRule([this] { return mistake(); });
+        openWithAction(context_, isEditing() ? tr("Save") : tr("Create"),
+                       [this] { callInOrder(context_.account(), requests(), this, beginWork()); });
     }
     void addTab(const QString& title) {
         auto* tab = new QWidget(tabs_);
-        rows_ = new QFormLayout(tab);
+        rows_ = &addForm(tab);
         rows_->setContentsMargins(0, 12, 0, 0);
         tabs_->addTab(tab, title);
     }
-    template <typename Field>
-    Field* addField(const QString& title, const char* name, Field* field) {
-        field->setObjectName(QLatin1StringView(name));
-        field->setAccessibleName(title);
-        rows_->addRow(title, field);
-        return field;
-    }
-    QLineEdit* addText(const QString& title, const char* name, const QString& placeholder) {
-        QLineEdit* edit = addField(title, name, new QLineEdit(this));
-        edit->setPlaceholderText(placeholder);
-        return edit;
-    }
-    Choice* addChoice(const QString& title, const char* name, const Choice::Items& items) {
-        return addField(title, name, new Choice(title, items, this));
-    }
-    QCheckBox* addCheck(const QString& title, const char* name) {
-        auto* box = new QCheckBox(title, this);
-        box->setObjectName(QLatin1StringView(name));
-        rows_->addRow(QString(), box);
-        return box;
-    }
-    QSpinBox* addNumber(const QString& title, const char* name, std::pair<int, int> range, int value) {
-        return addField(title, name, makeNumber(title, range.first, range.second, value));
-    }
     QComboBox* addTopic() {
-        QComboBox* box = makeEditableChoice("topic", tr("Topic"), this);
-        rows_->addRow(tr("Topic"), box);
+        QStringList names;
         for (const auto& [key, row] : context_.bridge().topics())
-            if (!row.internal) box->addItem(qt(key.name));
+            if (!row.internal) names << qt(key.name);
+        QComboBox* box = withName(rows_->addEditableChoice(tr("Topic"), names), "topic");
+        box->setCurrentIndex(0);
         return box;
-    }
-    void addNote(const QString& text) {
-        auto* note = new QLabel(text, this);
-        note->setWordWrap(true);
-        style::styleLabel(note, style::Text::caption, style::Tone::muted);
-        rows_->addRow(QString(), note);
     }
 
     ClusterContext& context_;
     QTabWidget* tabs_;
-    QFormLayout* rows_ = nullptr;
+    FormLayout* rows_ = nullptr; ///< The form of the tab that was added last.
 };
 
 class MappingDialog : public PipelineDialog {
@@ -128,65 +91,66 @@ public:
 
 private:
     void addStartingPosition() {
-        position_ = addChoice(tr("Starting position"), "startingPosition",
-                              {{tr("Latest"), u"LATEST"_s},
-                               {tr("Earliest (TRIM_HORIZON)"), u"TRIM_HORIZON"_s},
-                               {tr("At timestamp"), u"AT_TIMESTAMP"_s}});
-        time_ = addField(tr("Timestamp"), "startingTime", new TimeEdit(this));
+        position_ = withName(
+            rows_->addChoice(tr("Starting position"), {{tr("Latest"), u"LATEST"_s},
+                                                       {tr("Earliest (TRIM_HORIZON)"), u"TRIM_HORIZON"_s},
+                                                       {tr("At timestamp"), u"AT_TIMESTAMP"_s}}),
+            "startingPosition");
+        time_ = withName(rows_->add(tr("Timestamp"), new TimeEdit(this)), "startingTime");
         time_->setTimeMs(QDateTime::currentSecsSinceEpoch() * 1000);
-        const auto showTime = [this, rows = rows_] { rows->setRowVisible(time_, startsAtTime()); };
-        connect(position_, &Choice::changed, this, showTime);
-        showTime();
+        rows_->onChange([this, rows = rows_] { rows->setFieldVisible(time_, startsAtTime()); });
     }
     void addBatchingTab(const MappingForm& initial) {
         addTab(tr("Batching and filters"));
-        batchSize_ = addNumber(tr("Batch size"), "batchSize", {1, 10'000}, initial.batchSize);
+        batchSize_ =
+            withName(rows_->addNumber(tr("Batch size"), {1, 10'000}, initial.batchSize), "batchSize");
         // As on AWS, a window that has been set cannot return to the default.
         const bool hasDefault = initial.windowSeconds < 0;
-        window_ =
-            addNumber(tr("Batch window"), "batchWindow", {hasDefault ? -1 : 0, 300}, initial.windowSeconds);
-        window_->setSuffix(u" s"_s);
+        window_ = withName(
+            rows_->addNumber(tr("Batch window"), {hasDefault ? -1 : 0, 300}, initial.windowSeconds, u" s"_s),
+            "batchWindow");
         if (hasDefault) window_->setSpecialValueText(tr("Default (500 ms)"));
-        filters_ = addField(tr("Filters"), "filters", makeCodeEdit(tr("Filters"), this));
+        filters_ = withName(rows_->add(tr("Filters"), makeCodeEdit(tr("Filters"), this)), "filters");
         filters_->setPlaceholderText(uR"({"value": {"status": ["paid"]}})"_s);
         filters_->setPlainText(initial.filters);
         filters_->setFixedHeight(fontMetrics().height() * 6);
-        addNote(tr("Write one EventBridge pattern per line. A record that matches none is skipped."));
+        rows_->setHint(filters_,
+                       tr("Write one EventBridge pattern per line. A record that matches none is skipped."));
     }
     void addErrorsTab(const MappingForm& initial) {
         addTab(tr("Error handling"));
-        retries_ = addNumber(tr("Retry attempts"), "retries", {-1, 10'000}, initial.retries);
-        maxAge_ = addNumber(tr("Maximum record age"), "maxAge", {no_max_age, 604'800},
-                            std::max(initial.maxAgeSeconds, no_max_age));
-        maxAge_->setSuffix(u" s"_s);
-        retries_->setSpecialValueText(tr("Default"));
-        maxAge_->setSpecialValueText(tr("No limit"));
-        bisect_ = addCheck(tr("Split the batch on error"), "bisect");
-        partial_ = addCheck(tr("Report batch item failures"), "partialResponses");
-        destination_ = addText(tr("On-failure destination"), "failureDestination",
-                               tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN"));
-        bisect_->setChecked(initial.bisect);
-        partial_->setChecked(initial.partialResponses);
-        destination_->setText(initial.failureDestination);
-        addNote(
+        retries_ =
+            withName(rows_->addNumber(tr("Retry attempts"), {-1, 10'000}, initial.retries, {}, tr("Default")),
+                     "retries");
+        maxAge_ =
+            withName(rows_->addNumber(tr("Maximum record age"), {no_max_age, 604'800},
+                                      std::max(initial.maxAgeSeconds, no_max_age), u" s"_s, tr("No limit")),
+                     "maxAge");
+        bisect_ = withName(rows_->addCheck(tr("Split the batch on error"), initial.bisect), "bisect");
+        partial_ = withName(rows_->addCheck(tr("Report batch item failures"), initial.partialResponses),
+                            "partialResponses");
+        destination_ = withName(rows_->addLine(tr("On-failure destination"), initial.failureDestination,
+                                               tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN")),
+                                "failureDestination");
+        rows_->setHint(
+            destination_,
             tr("Without a destination, a failed batch is retried until it succeeds. With one, the default is "
                "10 retries. Provisioned mode is turned on for the options that need it on AWS."));
     }
     void addConsumerTab() {
         addTab(tr("Consumer"));
-        group_ = addText(tr("Consumer group"), "consumerGroup", tr("The mapping's UUID"));
-        addNote(tr("The group's committed offsets take precedence over the starting position."));
-        secretType_ = addChoice(tr("Authentication"), "secretType",
-                                {{tr("IAM or none"), QString()},
-                                 {u"SASL/SCRAM"_s, u"SASL_SCRAM_512_AUTH"_s},
-                                 {u"mTLS"_s, u"CLIENT_CERTIFICATE_TLS_AUTH"_s}});
-        secret_ = addText(tr("Secret ARN"), "secretArn", u"arn:aws:secretsmanager:…"_s);
-        const auto offerSecret = [this] {
-            enableUnless(secret_, secretType_->text().empty() ? tr("Only SASL/SCRAM and mTLS use a secret.")
-                                                              : QString());
-        };
-        connect(secretType_, &Choice::changed, this, offerSecret);
-        offerSecret();
+        group_ =
+            withName(rows_->addLine(tr("Consumer group"), {}, tr("The mapping's UUID")), "consumerGroup");
+        rows_->setHint(group_,
+                       tr("The group's committed offsets take precedence over the starting position."));
+        secretType_ =
+            withName(rows_->addChoice(tr("Authentication"), {{tr("IAM or none"), QString()},
+                                                             {u"SASL/SCRAM"_s, u"SASL_SCRAM_512_AUTH"_s},
+                                                             {u"mTLS"_s, u"CLIENT_CERTIFICATE_TLS_AUTH"_s}}),
+                     "secretType");
+        secret_ = withName(rows_->addLine(tr("Secret ARN"), {}, u"arn:aws:secretsmanager:…"_s), "secretArn");
+        rows_->onChange(
+            [this, rows = rows_] { rows->setFieldVisible(secret_, !secretType_->text().empty()); });
     }
     bool startsAtTime() const { return position_->text() == "AT_TIMESTAMP"; }
     MappingForm values() const {
@@ -240,10 +204,11 @@ public:
                          tr("A stream buffers a topic's records and writes them to S3 as objects."), parent),
           clusterArn_(clusterArn) {
         addTab(tr("General"));
-        name_ = addText(tr("Name"), "streamName", u"orders-to-s3"_s);
+        name_ = withName(rows_->addLine(tr("Name"), {}, u"orders-to-s3"_s), "streamName");
         topic_ = addTopic();
-        position_ = addChoice(tr("Starting position"), "startingPosition",
-                              {{tr("Stream creation time"), false}, {tr("Earliest"), true}});
+        position_ = withName(rows_->addChoice(tr("Starting position"),
+                                              {{tr("Stream creation time"), false}, {tr("Earliest"), true}}),
+                             "startingPosition");
         addDestination({.createBucket = true});
         name_->setFocus();
         openForm();
@@ -262,15 +227,18 @@ public:
 private:
     /// Completes the first tab, and adds the others.
     void addDestination(const StreamForm& initial) {
-        rows_->addRow(tr("Bucket"), bucket_ = makeEditableChoice("bucket", tr("Bucket"), this));
-        createBucket_ = addCheck(tr("Create the bucket if it does not exist"), "createBucket");
-        createBucket_->setChecked(initial.createBucket);
-        prefix_ = addText(tr("Prefix"), "prefix", u"orders/!{timestamp:yyyy-MM-dd}/"_s);
-        errorPrefix_ = addText(tr("Error prefix"), "errorPrefix", u"errors/!{firehose:error-output-type}/"_s);
-        addNote(tr("Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix."));
+        bucket_ = withName(rows_->addEditableChoice(tr("Bucket"), {}), "bucket");
+        createBucket_ =
+            withName(rows_->addCheck(tr("Create the bucket if it does not exist"), initial.createBucket),
+                     "createBucket");
+        prefix_ = withName(rows_->addLine(tr("Prefix"), initial.prefix, u"orders/!{timestamp:yyyy-MM-dd}/"_s),
+                           "prefix");
+        errorPrefix_ = withName(rows_->addLine(tr("Error prefix"), initial.errorPrefix,
+                                               u"errors/!{firehose:error-output-type}/"_s),
+                                "errorPrefix");
+        rows_->setHint(prefix_,
+                       tr("Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix."));
         bucket_->setEditText(initial.bucket);
-        prefix_->setText(initial.prefix);
-        errorPrefix_->setText(initial.errorPrefix);
         addBufferingTab(initial);
         addTab(tr("Transformation"));
         function_ = new FunctionFields(context_, *rows_, tr("Function"), true);
@@ -283,19 +251,21 @@ private:
     }
     void addBufferingTab(const StreamForm& initial) {
         addTab(tr("Buffering and compression"));
-        bufferSize_ = addNumber(tr("Buffer size"), "bufferSize", {1, 128}, initial.bufferMib);
-        bufferSize_->setSuffix(u" MiB"_s);
-        interval_ = addNumber(tr("Buffer interval"), "bufferInterval", {0, 900}, initial.bufferSeconds);
-        interval_->setSuffix(u" s"_s);
-        addNote(tr("An object is written as soon as either limit is reached."));
-        compression_ = addChoice(tr("Compression"), "compression",
-                                 {{tr("None"), u"UNCOMPRESSED"_s},
-                                  {u"GZIP"_s, u"GZIP"_s},
-                                  {u"ZIP"_s, u"ZIP"_s},
-                                  {u"Snappy"_s, u"Snappy"_s},
-                                  {u"Hadoop Snappy"_s, u"HADOOP_SNAPPY"_s}});
-        newlines_ = addCheck(tr("Add a newline after each record"), "newlines");
-        newlines_->setChecked(initial.newlines);
+        bufferSize_ = withName(rows_->addNumber(tr("Buffer size"), {1, 128}, initial.bufferMib, u" MiB"_s),
+                               "bufferSize");
+        interval_ =
+            withName(rows_->addNumber(tr("Buffer interval"), {0, 900}, initial.bufferSeconds, u" s"_s),
+                     "bufferInterval");
+        rows_->setHint(interval_, tr("An object is written as soon as either limit is reached."));
+        compression_ =
+            withName(rows_->addChoice(tr("Compression"), {{tr("None"), u"UNCOMPRESSED"_s},
+                                                          {u"GZIP"_s, u"GZIP"_s},
+                                                          {u"ZIP"_s, u"ZIP"_s},
+                                                          {u"Snappy"_s, u"Snappy"_s},
+                                                          {u"Hadoop Snappy"_s, u"HADOOP_SNAPPY"_s}}),
+                     "compression");
+        newlines_ =
+            withName(rows_->addCheck(tr("Add a newline after each record"), initial.newlines), "newlines");
         compression_->choose(initial.compression);
     }
     StreamForm values() const {
@@ -362,19 +332,15 @@ QDialog* openEditDialog(ClusterContext& cluster, const QString& name,
 QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& clusterArn, const QString& name,
                                  QWidget* window) {
     auto* dialog =
-        new FormDialog(cluster, PipelineDialog::tr("Edit the function %1").arg(name),
-                       PipelineDialog::tr("The change applies to every pipeline that invokes it."), window);
-    dialog->setMinimumWidth(dialog->fontMetrics().averageCharWidth() * 80);
+        new DialogFrame(PipelineDialog::tr("Edit the function %1").arg(name),
+                        PipelineDialog::tr("The change applies to every pipeline that invokes it."), window);
     auto* fields = new FunctionFields(cluster, dialog->form(), PipelineDialog::tr("Target"), false);
     fields->editLocal(name);
-    dialog->openWithAsyncAction(PipelineDialog::tr("Save"), "primary"_L1,
-                                [&cluster, clusterArn, dialog, fields](const auto& conclude) {
-                                    if (const QString found = formError(fields->form()); !found.isEmpty())
-                                        return conclude(found);
-                                    callInOrder(cluster.account(),
-                                                {putFunctionRequest(fields->form(), clusterArn)}, dialog,
-                                                conclude);
-                                });
+    dialog->addRule([fields] { return formError(fields->form()); });
+    dialog->openWithAction(cluster, PipelineDialog::tr("Save"), [=, &cluster] {
+        callInOrder(cluster.account(), {putFunctionRequest(fields->form(), clusterArn)}, dialog,
+                    dialog->beginWork());
+    });
     return dialog;
 }
 

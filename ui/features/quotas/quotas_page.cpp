@@ -2,7 +2,6 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/features/quotas/quota_dialog.h"
 #include "ui/features/quotas/quota_text.h"
 
@@ -124,9 +123,7 @@ void QuotasPage::showEmptyState() {
 
 void QuotasPage::edit(api::Quota quota) {
     if (!topicAdminDisabledReason(cluster_).isEmpty()) return;
-    auto* dialog = new QuotaDialog(cluster_, std::move(quota), window());
-    connect(dialog, &QDialog::accepted, poller_, &Poller::poll);
-    openDialog(cluster_, dialog);
+    connect(editQuota(cluster_, quota, window()), &QDialog::accepted, poller_, &Poller::poll);
 }
 
 void QuotasPage::remove() {

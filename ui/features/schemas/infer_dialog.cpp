@@ -6,18 +6,15 @@
 #include "serde/schema/schema.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/choice.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_editor.h"
 #include "ui/features/schemas/schema_text.h"
 
 #include <QCoreApplication>
-#include <QFormLayout>
 #include <QRegularExpression>
-#include <functional>
 
 namespace ui {
 
@@ -48,42 +45,39 @@ std::vector<std::string> jsonSamples(const std::vector<api::Record>& records, bo
     return samples;
 }
 
-class InferDialog : public FormDialog {
+class InferDialog : public DialogFrame {
     Q_DECLARE_TR_FUNCTIONS(ui::InferDialog)
 public:
     InferDialog(ClusterContext& cluster, QWidget* window, const QString& topic,
                 std::vector<api::Record> records)
-        : FormDialog(cluster, tr("Infer a schema"),
-                     tr("Derives a schema from JSON records. You can edit it before you register it."),
-                     window),
+        : DialogFrame(tr("Infer a schema"),
+                      tr("Derives a schema from JSON records. You can edit it before you register it."),
+                      window),
           source_(cluster), records_(std::move(records)),
-          topic_(new Choice(tr("Topic"), topicItems(cluster.bridge()), this)),
-          part_(new Choice(tr("Infer from"), Choice::numbered({tr("Values"), tr("Keys")}), this)),
-          type_(new Choice(tr("Format"), schemaTypeItems(), this)) {
+          topic_(form().addChoice(tr("Topic"), topicItems(cluster.bridge()))),
+          part_(form().addChoice(tr("Infer from"), Choice::numbered({tr("Values"), tr("Keys")}))),
+          type_(form().addChoice(tr("Format"), schemaTypeItems())) {
         setObjectName(u"inferDialog"_s);
         if (topic_->text() == api::schemas_topic && topic_->count() > 1) topic_->setCurrentIndex(1);
         topic_->choose(topic);
         topic_->setEnabled(records_.empty());
-        for (Choice* choice : {topic_, part_, type_}) form().addRow(choice->accessibleName(), choice);
-    }
-
-    void start() {
-        openWithAsyncAction(tr("Infer schema"), "primary"_L1, [this](const auto& done) {
-            done_ = done;
+        form().require(topic_, tr("Create a topic first."));
+        setSubmit(tr("Infer schema"), [this] {
+            beginWork();
             topic_->isEnabled() ? read(topic_->text()) : infer(topic_->text());
         });
     }
 
 private:
     void read(const std::string& topic) {
-        if (topic.empty()) return done_(tr("Create a topic first."));
         records_.clear();
         const api::ScanRecords scan{.topic = topic, .limit = maxRecordsToInfer};
         source_.bridge().submit(scan, this, [this, topic](const api::ResponseBody& response) {
-            if (const auto* failed = response.get_if<api::Failed>()) return done_(failureMessage(*failed));
+            if (const auto* failed = response.get_if<api::Failed>())
+                return showError(failureMessage(*failed));
             const auto* page = response.get_if<api::RecordsResponse>();
             if (!page) return;
-            if (page->failure) return done_(failureMessage(*page->failure));
+            if (page->failure) return showError(failureMessage(*page->failure));
             records_.insert(records_.end(), page->records.begin(), page->records.end());
             if (page->finished) infer(topic);
         });
@@ -100,9 +94,9 @@ private:
         runInPool(work, this, [this, subject, type](const auto& result) {
             const auto& [used, text] = result;
             if (used == 0)
-                return done_(tr("No JSON records were found. Produce some, or choose another topic."));
-            if (!text) return done_(qt(serde::describe(text.error())));
-            done_({});
+                return showError(tr("No JSON records were found. Produce some, or choose another topic."));
+            if (!text) return showError(qt(serde::describe(text.error())));
+            finish();
             SchemaEditor::start(
                 source_, parentWidget(), {subject, {type, *text, {}}},
                 tr("Inferred from %1 of %2 records. Review the types and the optional fields.")
@@ -116,14 +110,13 @@ private:
     Choice* topic_;
     Choice* part_;
     Choice* type_;
-    std::function<void(const QString& failure)> done_;
 };
 
 } // namespace
 
 void openInferDialog(ClusterContext& cluster, QWidget* window, const QString& topic,
                      std::vector<api::Record> records) {
-    (new InferDialog(cluster, window, topic, std::move(records)))->start();
+    openDialog(cluster, new InferDialog(cluster, window, topic, std::move(records)));
 }
 
 } // namespace ui

@@ -3,35 +3,21 @@
 #include "api/commands/schema_commands.h"
 #include "serde/schema/schema.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/schemas/reference_table.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_code_edit.h"
 #include "ui/features/schemas/schema_text.h"
 
-#include <QCheckBox>
 #include <QCompleter>
 #include <QFile>
 #include <QFileInfo>
 #include <QGuiApplication>
-#include <QHBoxLayout>
-#include <QIODevice>
-#include <QKeySequence>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPlainTextEdit>
-#include <QPushButton>
-#include <QSize>
-#include <QStringList>
 #include <QTextCursor>
 #include <QTextDocument>
-#include <QVBoxLayout>
 #include <QWindow>
 
 namespace ui {
@@ -64,16 +50,23 @@ void SchemaEditor::start(ClusterContext& cluster, QWidget* window, SchemaDraft o
 
 SchemaEditor::SchemaEditor(ClusterContext& cluster, SchemaDraft original, const QString& note,
                            QWidget* parent)
-    : QDialog(parent), cluster_(cluster), original_(std::move(original)) {
+    : DialogFrame(tr("Register a schema in %1").arg(cluster.name()), note, parent), cluster_(cluster),
+      original_(std::move(original)) {
     setObjectName(u"schemaEditor"_s);
-    setWindowTitle(tr("Register a schema in %1").arg(cluster.name()));
-    QVBoxLayout* column = beginDialog(this, windowTitle(), note);
-    buildFields(column);
-    buildVerdict(column);
-    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
-    addSubmitShortcut(*this, [this] { register_->click(); });
-    resize(QSize(fontMetrics().averageCharWidth() * 120, fontMetrics().height() * 44)
-               .boundedTo(parent->size() - QSize(24, 24)));
+    buildFields();
+    buildVerdict();
+    addRule([this] { return schemaWriteDisabledReason(cluster_); });
+    addRule([this] {
+        if (subject_->text().trimmed().isEmpty() || code_->document()->isEmpty())
+            return tr("Enter a subject and a schema.");
+        return refused_ ? verdict_->text() : QString();
+    });
+    withName(setSubmit(tr("Register"), [this] { registerSchema(); }), "submitSchema");
+    withName(dismissButton(), "closeSchemaEditor")->setText(tr("Close"));
+    dismissButton()->setToolTip(tr("The draft is kept until you close the cluster"));
+    setEnterButton(nullptr);
+    addSubmitShortcut(*this, [this] { submit(); });
+    resizeInCharacters(120, 42);
 
     const auto& drafts = schemaDraftsOf(cluster);
     load(drafts.contains(original_) ? drafts.at(original_) : original_);
@@ -84,7 +77,7 @@ SchemaEditor::SchemaEditor(ClusterContext& cluster, SchemaDraft original, const 
     connect(type_, &Choice::changed, this, &SchemaEditor::onEdited);
     connect(code_->document(), &QTextDocument::contentsChange, this, &SchemaEditor::onEdited);
     connect(references_, &ReferenceTable::changed, this, &SchemaEditor::onEdited);
-    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SchemaEditor::refreshButton);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &DialogFrame::validate);
     // The user may have changed the compatibility level in the main window.
     connect(qGuiApp, &QGuiApplication::focusWindowChanged, &checkTimer_, [this] {
         if (isActiveWindow()) checkTimer_.start();
@@ -94,10 +87,8 @@ SchemaEditor::SchemaEditor(ClusterContext& cluster, SchemaDraft original, const 
     if (!original_.subject.empty()) code_->setFocus();
 }
 
-void SchemaEditor::buildFields(QVBoxLayout* column) {
-    subject_ = new QLineEdit(this);
-    subject_->setObjectName(u"schemaSubject"_s);
-    subject_->setAccessibleName(tr("Subject"));
+void SchemaEditor::buildFields() {
+    subject_ = withName(new QLineEdit(this), "schemaSubject");
     subject_->setPlaceholderText(usesGlue(cluster_) ? u"orders"_s : u"orders-value"_s);
     QStringList proposals;
     for (const auto& [key, topic] : cluster_.bridge().topics())
@@ -110,18 +101,16 @@ void SchemaEditor::buildFields(QVBoxLayout* column) {
                        [this](const QString& path) { openFile(path); });
     });
     file->setShortcut(QKeySequence::Open);
-    QHBoxLayout* row = lineOf({new QLabel(tr("Subject"), this), subject_}, {type_, file});
-    row->setStretchFactor(subject_, 1);
+    form().add(tr("Subject"), subject_, {type_, file});
     code_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::edit, tr("Schema"), this);
     code_->setObjectName(u"schemaInput"_s);
     references_ = new ReferenceTable(this);
     references_->setVisible(!usesGlue(cluster_));
-    column->addLayout(row);
-    column->addWidget(code_, 1);
-    column->addWidget(references_);
+    body().addWidget(code_, 1);
+    body().addWidget(references_);
 }
 
-void SchemaEditor::buildVerdict(QVBoxLayout* column) {
+void SchemaEditor::buildVerdict() {
     verdict_ = new QLabel(this);
     verdict_->setObjectName(u"schemaVerdict"_s);
     style::styleLabel(verdict_, style::Text::strong);
@@ -136,14 +125,10 @@ void SchemaEditor::buildVerdict(QVBoxLayout* column) {
     normalize_ = new QCheckBox(tr("Normalize"), this);
     normalize_->setToolTip(tr("Treat schemas that differ only in insignificant order as the same"));
     normalize_->setVisible(!usesGlue(cluster_));
-    discard_ = makeButton(tr("Discard draft"), "discardSchemaDraft", this, [this] { load(original_); });
-    QPushButton* dismiss = makeButton(tr("Close"), "closeSchemaEditor", this, [this] { reject(); });
-    dismiss->setToolTip(tr("The draft is kept until you close the cluster"));
-    register_ = makeButton(tr("Register"), "submitSchema", this, [this] { submit(); });
-    style::setKind(register_, "primary"_L1);
-    column->addLayout(lineOf({verdict_}, {goToError_}));
-    column->addWidget(details_);
-    column->addLayout(lineOf({normalize_}, {discard_, dismiss, register_}));
+    discard_ = addButton(
+        tr("Discard draft"), "discardSchemaDraft", [this] { load(original_); }, QDialogButtonBox::ResetRole);
+    body().addLayout(lineOf({verdict_}, {goToError_, normalize_}));
+    body().addWidget(details_);
 }
 
 SchemaDraft SchemaEditor::draft() const {
@@ -180,7 +165,7 @@ void SchemaEditor::onEdited() {
     refused_ = false;
     verdict_->setText(tr("Checking…"));
     style::setTone(verdict_, style::Tone::muted);
-    refreshButton();
+    validate();
     checkTimer_.start();
 }
 
@@ -188,8 +173,7 @@ void SchemaEditor::check() {
     checkTimer_.stop();
     if (checking_) return;
     const SchemaDraft sent = draft();
-    if (sent.subject.empty() || sent.definition.text.empty())
-        return showVerdict(tr("Enter a subject and a schema."));
+    if (sent.subject.empty() || sent.definition.text.empty()) return showVerdict({});
     checking_ = true;
     cluster_.bridge().submit(api::CheckSchema{sent.subject, sent.definition}, this,
                              [this, sent](const api::ResponseBody& response) {
@@ -228,23 +212,15 @@ void SchemaEditor::showVerdict(const QString& verdict, const QString& details) {
     details_->setVisible(!details.isEmpty());
     code_->markError(0, 0);
     goToError_->hide();
-    refreshButton();
+    validate();
 }
 
-void SchemaEditor::refreshButton() {
-    QString reason = schemaWriteDisabledReason(cluster_);
-    const bool incomplete = subject_->text().trimmed().isEmpty() || code_->document()->isEmpty();
-    if (reason.isEmpty() && (incomplete || refused_ || submitting_)) reason = verdict_->text();
-    enableUnless(register_, reason, u"Ctrl+Enter"_s);
-}
-
-void SchemaEditor::submit() {
+void SchemaEditor::registerSchema() {
     const SchemaDraft sent = draft();
-    submitting_ = true;
     checkTimer_.stop();
-    showVerdict(tr("Registering…"));
+    beginWork(tr("Registering…"));
     const auto onResponse = [this, sent](const api::ResponseBody& response) {
-        submitting_ = false;
+        showError({}); // The verdict has room for a long error.
         if (const auto* failed = response.get_if<api::Failed>())
             showVerdict(tr("Could not register the schema"), failureMessage(*failed));
         const auto* registered = response.get_if<api::RegisteredSchemaResponse>();

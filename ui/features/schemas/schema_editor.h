@@ -4,23 +4,14 @@
 // schema. UI thread.
 
 #include "serde/schema/definition.h"
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
-#include <QDialog>
-#include <QString>
 #include <QTimer>
-#include <QWidget>
 
-class QCheckBox;
-class QLabel;
-class QLineEdit;
 class QPlainTextEdit;
-class QPushButton;
-class QVBoxLayout;
 
 namespace ui {
 
-class Choice;
 class ReferenceTable;
 class SchemaCodeEdit;
 
@@ -30,7 +21,7 @@ struct SchemaDraft {
     auto operator<=>(const SchemaDraft&) const = default;
 };
 
-class SchemaEditor : public QDialog {
+class SchemaEditor : public DialogFrame {
     Q_OBJECT
 public:
     /// `note` is shown below the title.
@@ -39,8 +30,8 @@ public:
 
 private:
     SchemaEditor(ClusterContext& cluster, SchemaDraft original, const QString& note, QWidget* parent);
-    void buildFields(QVBoxLayout* column);
-    void buildVerdict(QVBoxLayout* column);
+    void buildFields();
+    void buildVerdict();
     SchemaDraft draft() const;
     void load(const SchemaDraft& shown);
     void openFile(const QString& path);
@@ -49,13 +40,12 @@ private:
     void onChecked(const api::ResponseBody& response);
     /// `details` are the reasons for a refusal or a failure.
     void showVerdict(const QString& verdict, const QString& details = {});
-    void refreshButton();
-    void submit();
+    void registerSchema();
 
     ClusterContext& cluster_;
     SchemaDraft original_;
     QTimer checkTimer_;
-    bool checking_ = false, submitting_ = false, refused_ = false;
+    bool checking_ = false, refused_ = false;
     QLineEdit* subject_ = nullptr;
     Choice* type_ = nullptr;
     SchemaCodeEdit* code_ = nullptr;
@@ -65,7 +55,6 @@ private:
     QCheckBox* normalize_ = nullptr;
     QPushButton* goToError_ = nullptr;
     QPushButton* discard_ = nullptr;
-    QPushButton* register_ = nullptr;
 };
 
 } // namespace ui

@@ -1,14 +1,10 @@
 #include "ui/features/schemas/schema_settings_button.h"
 
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/choice.h"
 
-#include <QCheckBox>
-#include <QFormLayout>
 #include <QWidgetList>
 
 namespace ui {
@@ -19,7 +15,7 @@ namespace {
 
 /// If `inherited` is set, a first item stands for no override.
 template <class Enum>
-Choice* addSettingChoice(FormDialog& dialog, const QString& label, std::optional<Enum> value,
+Choice* addSettingChoice(DialogFrame& dialog, const QString& label, std::optional<Enum> value,
                          std::optional<Enum> inherited) {
     Choice::Items items;
     if (inherited)
@@ -28,10 +24,7 @@ Choice* addSettingChoice(FormDialog& dialog, const QString& label, std::optional
     else if (!value)
         items.emplaceBack(QString(format::none), QString());
     for (const char* name : enum_names(Enum())) items.emplaceBack(qt(name), qt(name));
-    auto* choice = new Choice(label, items, &dialog);
-    if (value) choice->choose(qt(serde::name_of(*value)));
-    dialog.form().addRow(label, choice);
-    return choice;
+    return dialog.form().addChoice(label, items, value ? qt(serde::name_of(*value)) : QString());
 }
 
 std::vector<api::Command> settingsCommands(const std::string& subject, const api::SchemaSettings& before,
@@ -91,38 +84,34 @@ void SchemaSettingsButton::edit() {
     const api::SchemaSettings before = isGlobal ? settings_->global : settings_->subject;
     const api::SchemaSettings inherited =
         isGlobal || usesGlue(cluster_) ? api::SchemaSettings() : settings_->global;
-    auto* dialog = new FormDialog(
-        cluster_,
-        isGlobal ? tr("Global schema settings")
-                 : tr("Settings of %1").arg(fontMetrics().elidedText(qt(subject_), Qt::ElideMiddle, 400)),
-        tr("BACKWARD: the new schema reads old data, so upgrade consumers first.\n"
-           "FORWARD: the old schema reads new data, so upgrade producers first.\n"
-           "FULL: both. TRANSITIVE checks all versions instead of the latest."),
-        this);
+    auto* dialog =
+        new DialogFrame(isGlobal ? tr("Global schema settings") : tr("Settings of %1").arg(qt(subject_)),
+                        tr("BACKWARD: the new schema reads old data, so upgrade consumers first.\n"
+                           "FORWARD: the old schema reads new data, so upgrade producers first.\n"
+                           "FULL: both. TRANSITIVE checks all versions instead of the latest."),
+                        this);
     dialog->setObjectName(u"schemaSettings"_s);
-    dialog->setMinimumWidth(fontMetrics().averageCharWidth() * 80);
     Choice* level =
         addSettingChoice(*dialog, tr("Compatibility"), before.compatibility, inherited.compatibility);
     Choice* mode = addSettingChoice(*dialog, tr("Mode"), before.mode, inherited.mode);
-    auto* force = new QCheckBox(tr("Allow IMPORT although schemas exist"), dialog);
-    dialog->form().addRow(QString(), force);
-    force->setEnabled(false);
-    connect(mode, &Choice::changed, force, [=] { force->setEnabled(mode->text() == "IMPORT"); });
-    for (QWidget* row : QWidgetList{mode, force}) dialog->form().setRowVisible(row, !usesGlue(cluster_));
-    dialog->openWithAsyncAction(tr("Save"), "primary"_L1, [=, this, subject = subject_](const auto& done) {
+    QCheckBox* force = dialog->form().addCheck(tr("Allow IMPORT although schemas exist"));
+    dialog->form().setFieldVisible(mode, !usesGlue(cluster_));
+    dialog->form().onChange([=] { dialog->form().setFieldVisible(force, mode->text() == "IMPORT"); });
+    dialog->openWithAction(cluster_, tr("Save"), [=, this, subject = subject_] {
+        dialog->beginWork();
         const api::SchemaSettings after{serde::parse_name<serde::CompatibilityLevel>(level->text()),
                                         serde::parse_name<serde::RegistryMode>(mode->text())};
-        save(dialog, settingsCommands(subject, before, after, force->isChecked()), done);
+        save(dialog, settingsCommands(subject, before, after, force->isChecked()));
     });
 }
 
-void SchemaSettingsButton::save(QObject* dialog, std::vector<api::Command> commands,
-                                const std::function<void(const QString&)>& done) {
-    if (commands.empty()) return done({});
+void SchemaSettingsButton::save(DialogFrame* dialog, std::vector<api::Command> commands) {
+    if (commands.empty()) return dialog->finish();
     cluster_.bridge().submit(commands.front(), dialog, [=, this](const api::ResponseBody& response) {
-        if (const auto* failed = response.get_if<api::Failed>()) return done(failureMessage(*failed));
+        if (const auto* failed = response.get_if<api::Failed>())
+            return dialog->showError(failureMessage(*failed));
         emit saved();
-        save(dialog, {commands.begin() + 1, commands.end()}, done);
+        save(dialog, {commands.begin() + 1, commands.end()});
     });
 }
 

@@ -14,6 +14,8 @@
 
 namespace ui {
 
+class DialogFrame;
+
 class SchemaSettingsButton : public QPushButton {
     Q_OBJECT
 public:
@@ -29,8 +31,7 @@ private:
     void refresh();
     void edit();
     /// Submits the commands in order, until one fails.
-    void save(QObject* dialog, std::vector<api::Command> commands,
-              const std::function<void(const QString&)>& done);
+    void save(DialogFrame* dialog, std::vector<api::Command> commands);
 
     ClusterContext& cluster_;
     std::string subject_;

@@ -1,13 +1,13 @@
 #include "ui/features/security/certificates_tab.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/copy_field.h"
-#include "ui/features/security/certificate_dialog.h"
+#include "ui/features/security/password.h"
 #include "ui/features/security/security_list.h"
 
 #include <QDesktopServices>
+#include <QDir>
 #include <QUrl>
 #include <algorithm>
 
@@ -163,57 +163,99 @@ void CertificatesTab::showReplaced() {
 }
 
 void CertificatesTab::issue() {
-    if (!list_->disabledReason().isEmpty()) return;
-    auto* dialog = new CertificateDialog(cluster_, std::nullopt, window());
-    connect(dialog, &CertificateDialog::written, this,
-            [this](const api::FilesResponse& files) { showWrittenFiles(files, tr("Wrote %1 to %2.")); });
-    openDialog(cluster_, dialog);
+    if (list_->disabledReason().isEmpty()) promptCertificate(std::nullopt);
+}
+
+void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& renewed) {
+    auto* dialog = new DialogFrame(
+        renewed ? tr("Renew the certificate of %1").arg(qt(renewed->subject)) : tr("Issue certificate"),
+        renewed ? tr("The private key is unchanged. Replace the certificate file on the client.")
+                : tr("For mutual TLS (mTLS) client authentication. The private key is written to the folder "
+                     "and stored nowhere else."),
+        window());
+    FormLayout& form = dialog->form();
+    QLineEdit* name = form.addLine(tr("Name"), {}, tr("order-service, or CN=order-service,O=Acme"));
+    form.require(name, tr("Type a name."));
+    form.setFieldVisible(name, !renewed);
+    const auto subject = [name] {
+        const QString typed = name->text().trimmed();
+        return typed.isEmpty() || typed.contains(u'=') ? typed : u"CN="_s + typed;
+    };
+    const QSpinBox* days = form.addNumber(tr("Valid for"), {1, 3650}, 365, tr(" days"));
+    QLineEdit* folder = form.addPath(tr("Folder"), FormLayout::Path::folder,
+                                     QDir::home().filePath(cluster_.name() + u"-client"_s));
+    form.addRule(folder, [folder] {
+        return QDir::isAbsolutePath(expandUserPath(folder->text())) ? QString() : tr("Choose a folder.");
+    });
+    const QCheckBox* pkcs12 = form.addCheck(tr("Also write PKCS12 files for Java"));
+    QLineEdit* password = form.addLine(tr("PKCS12 password"), makePassword());
+    password->setFont(style::font(style::Text::mono));
+    form.addRule(password, [password] {
+        return password->text().size() < 6 ? tr("Java requires at least 6 characters.") : QString();
+    });
+    form.onChange([=, &form] {
+        form.setFieldVisible(password, pkcs12->isChecked());
+        form.setHint(name, subject().isEmpty() ? tr("The subject is the principal in ACLs.")
+                                               : tr("Principal in ACLs: User:%1").arg(subject()));
+    });
+    connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
+    dialog->openWithAction(cluster_, renewed ? tr("Renew") : tr("Issue certificate"), [=, this] {
+        const std::string path = expandUserPath(folder->text()).toStdString();
+        const std::string secret = pkcs12->isChecked() ? password->text().toStdString() : std::string();
+        api::Command command = api::IssueCertificate{subject().toStdString(), days->value(), path, secret};
+        if (renewed) command = api::RenewCertificate{renewed->serial, days->value(), path, secret};
+        dialog->run(cluster_, std::move(command),
+                    [self = QPointer(this), renewed](const api::ResponseBody& response) {
+                        if (const auto* files = response.get_if<api::FilesResponse>(); files && self)
+                            self->showWrittenFiles(*files, renewed ? tr("Wrote the renewed %1 to %2.")
+                                                                   : tr("Wrote %1 to %2."));
+                    });
+    });
 }
 
 void CertificatesTab::importAuthority() {
-    auto* dialog = new FormDialog(cluster_, tr("Import a certificate authority"),
-                                  tr("Brokers get new certificates immediately. All clients must trust the "
-                                     "new CA, and previously issued certificates become invalid."),
-                                  window());
-    const QLineEdit* certificate = dialog->addFile(tr("Certificate (PEM)"));
-    const QLineEdit* key = dialog->addFile(tr("Private key (PEM)"));
+    auto* dialog = new DialogFrame(tr("Import a certificate authority"),
+                                   tr("Brokers get new certificates immediately. All clients must trust the "
+                                      "new CA, and previously issued certificates become invalid."),
+                                   window());
+    QLineEdit* certificate = dialog->form().addPath(tr("Certificate (PEM)"), FormLayout::Path::file);
+    QLineEdit* key = dialog->form().addPath(tr("Private key (PEM)"), FormLayout::Path::file);
+    for (QLineEdit* path : {certificate, key}) dialog->form().require(path, tr("Choose both files."));
     connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
-    dialog->openWithCommand(tr("Import"), "danger"_L1, [certificate, key] {
-        return api::ImportCa{certificate->text().toStdString(), key->text().toStdString()};
-    });
+    dialog->openWithCommand(
+        cluster_, tr("Import"),
+        [certificate, key] {
+            return api::ImportCa{expandUserPath(certificate->text()).toStdString(),
+                                 expandUserPath(key->text()).toStdString()};
+        },
+        DialogFrame::danger);
 }
 
 void CertificatesTab::confirmReset(api::ResetCertificate command) {
     auto* dialog =
         command.broker
-            ? new FormDialog(cluster_, tr("Renew the certificate of broker %1?").arg(*command.broker),
-                             tr("The imported certificate is replaced by one signed by the cluster's CA."),
-                             window())
-            : new FormDialog(cluster_, tr("Create a new certificate authority?"),
-                             tr("Brokers get new certificates immediately. All clients must trust the new "
-                                "CA, and previously issued certificates become invalid."),
-                             window());
+            ? new DialogFrame(tr("Renew the certificate of broker %1?").arg(*command.broker),
+                              tr("The imported certificate is replaced by one signed by the cluster's CA."),
+                              window())
+            : new DialogFrame(tr("Create a new certificate authority?"),
+                              tr("Brokers get new certificates immediately. All clients must trust the new "
+                                 "CA, and previously issued certificates become invalid."),
+                              window());
     connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
-    dialog->openWithCommand(command.broker ? tr("Renew") : tr("Replace CA"), "danger"_L1,
-                            [command] { return command; });
+    dialog->openWithCommand(
+        cluster_, command.broker ? tr("Renew") : tr("Replace CA"), [command] { return command; },
+        DialogFrame::danger);
 }
 
 void CertificatesTab::renew() {
     if (const auto reset = renewCommands_.find(list_->currentKey()); reset != renewCommands_.end())
         return confirmReset(reset->second);
-    const api::Certificate* it = current();
-    if (!it) return;
-    auto* dialog = new CertificateDialog(cluster_, *it, window());
-    connect(dialog, &CertificateDialog::written, this, [this](const api::FilesResponse& files) {
-        showWrittenFiles(files, tr("Wrote the renewed %1 to %2."));
-    });
-    openDialog(cluster_, dialog);
+    if (const api::Certificate* it = current()) promptCertificate(*it);
 }
 
 void CertificatesTab::confirmRevoke() {
     const api::Certificate* it = current();
     if (!it) return;
-    auto* dialog = new QDialog(window());
     QString what =
         tr("Brokers will reject this certificate. This cannot be undone, but you can issue a new one.");
     what += u' ' + tr("Existing connections stay open until the brokers restart or an ACL denies them.");
@@ -221,14 +263,12 @@ void CertificatesTab::confirmRevoke() {
             return &other != it && other.subject == it->subject && !other.revoked;
         }))
         what += u' ' + tr("Another certificate with this subject, possibly with the same key, stays valid.");
-    beginDialog(dialog, tr("Revoke the certificate of %1?").arg(qt(it->subject)), what);
-    endDialog(dialog, tr("Revoke"), "danger"_L1,
-              [this, dialog, serial = it->serial, subjectName = qt(it->subject)] {
-                  dialog->accept();
-                  list_->submit(api::RevokeCertificate{serial},
-                                tr("Revoked the certificate of %1.").arg(subjectName));
-              });
-    openDialog(cluster_, dialog);
+    confirmAction(cluster_, this, tr("Revoke the certificate of %1?").arg(qt(it->subject)), what,
+                  tr("Revoke"), DialogFrame::danger,
+                  [this, serial = it->serial, subjectName = qt(it->subject)] {
+                      list_->submit(api::RevokeCertificate{serial},
+                                    tr("Revoked the certificate of %1.").arg(subjectName));
+                  });
 }
 
 } // namespace ui

@@ -31,6 +31,8 @@ private:
     void confirmReset(api::ResetCertificate command);
     void confirmRevoke();
     void showReplaced();
+    /// Issues a client certificate, or renews `renewed`, and writes its files to a folder.
+    void promptCertificate(const std::optional<api::Certificate>& renewed);
     void showWrittenFiles(const api::FilesResponse& files, const QString& message);
     /// The selected client certificate, or null.
     const api::Certificate* current() const;

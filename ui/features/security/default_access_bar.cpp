@@ -2,15 +2,9 @@
 
 #include "api/commands/config_commands.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
-
-#include <QCheckBox>
-#include <QDialog>
-#include <QHBoxLayout>
-#include <QLabel>
 
 namespace ui {
 
@@ -53,19 +47,13 @@ void DefaultAccessBar::refresh() {
 }
 
 void DefaultAccessBar::confirm(bool deny) {
-    auto* dialog = new QDialog(window());
     const QString effect =
         deny ? tr("Clients lose access to every topic, group and transactional ID that no ACL allows them to "
                   "use. Consumers also need an ACL for their group.")
              : tr("Every client gains full access to all resources that have no ACL.");
-    beginDialog(dialog, deny ? tr("Deny access by default?") : tr("Allow access by default?"),
-                effect + u' ' + tr("The change is applied by a rolling restart."));
-    endDialog(dialog, tr("Apply and restart"), "primary"_L1, [this, dialog, deny] {
-        dialog->accept();
-        apply(deny);
-    });
-    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
-    openDialog(cluster_, dialog);
+    confirmAction(cluster_, this, deny ? tr("Deny access by default?") : tr("Allow access by default?"),
+                  effect + u' ' + tr("The change is applied by a rolling restart."), tr("Apply and restart"),
+                  DialogFrame::primary, [this, deny] { apply(deny); });
 }
 
 void DefaultAccessBar::apply(bool deny) {

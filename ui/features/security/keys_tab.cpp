@@ -1,8 +1,7 @@
 #include "ui/features/security/keys_tab.h"
 
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/security_list.h"
 
@@ -137,18 +136,18 @@ void KeysTab::nextStep() {
 }
 
 void KeysTab::confirmEncrypt() {
-    auto* dialog = new QDialog(window());
-    auto* column =
-        beginDialog(dialog, tr("Encrypt %1 at rest").arg(cluster_.name()),
-                    tr("Records and metadata are rewritten with AES-256-GCM. A running cluster is stopped "
-                       "while this happens. The data cannot be read without the master key."));
+    auto* dialog = new DialogFrame(
+        tr("Encrypt %1 at rest").arg(cluster_.name()),
+        tr("Records and metadata are rewritten with AES-256-GCM. A running cluster is stopped "
+           "while this happens. The data cannot be read without the master key."),
+        window());
     auto* keyring = new QRadioButton(tr("Store the master key in the system keyring"), dialog);
     auto* file = new QRadioButton(tr("Store it in a file that only I can read"), dialog);
     enableUnless(keyring, cluster_.keyring().write ? QString() : tr("No system keyring is available."));
     (keyring->isEnabled() ? keyring : file)->setChecked(true);
-    column->addWidget(keyring);
-    column->addWidget(file);
-    endDialog(dialog, tr("Encrypt"), "primary"_L1, [this, dialog, keyring] {
+    dialog->body().addWidget(keyring);
+    dialog->body().addWidget(file);
+    dialog->openWithAction(cluster_, tr("Encrypt"), [this, dialog, keyring] {
         const bool byKeyring = keyring->isChecked();
         dialog->accept();
         if (byKeyring) return encryptWithKeyring();
@@ -161,7 +160,6 @@ void KeysTab::confirmEncrypt() {
                             : tr("The cluster is encrypted at rest."));
             });
     });
-    openDialog(cluster_, dialog);
 }
 
 /// Encryption starts only after the keyring has stored the key.
@@ -181,28 +179,21 @@ void KeysTab::encryptWithKeyring() {
 }
 
 void KeysTab::confirmDecrypt() {
-    auto* dialog = new QDialog(window());
-    beginDialog(
-        dialog, tr("Decrypt %1?").arg(cluster_.name()),
-        tr("All records are rewritten unencrypted. A running cluster is stopped while this happens."));
-    endDialog(dialog, tr("Decrypt"), "danger"_L1, [this, dialog] {
-        dialog->accept();
-        rewrite(api::DecryptCluster{}, tr("The cluster is no longer encrypted."));
-    });
-    openDialog(cluster_, dialog);
+    confirmAction(
+        cluster_, this, tr("Decrypt %1?").arg(cluster_.name()),
+        tr("All records are rewritten unencrypted. A running cluster is stopped while this happens."),
+        tr("Decrypt"), DialogFrame::danger,
+        [this] { rewrite(api::DecryptCluster{}, tr("The cluster is no longer encrypted.")); });
 }
 
 void KeysTab::confirmReEncrypt() {
-    auto* dialog = new QDialog(window());
-    beginDialog(dialog, tr("Re-encrypt %1?").arg(cluster_.name()),
-                tr("Files that use older keys are rewritten with the newest key. A running cluster is "
-                   "stopped while this happens."));
-    endDialog(dialog, tr("Re-encrypt"), "primary"_L1, [this, dialog] {
-        dialog->accept();
-        rewrite(api::ChangeKey{api::KeyAction::re_encrypt},
-                tr("All files use the newest key. You can delete the others."));
-    });
-    openDialog(cluster_, dialog);
+    confirmAction(cluster_, this, tr("Re-encrypt %1?").arg(cluster_.name()),
+                  tr("Files that use older keys are rewritten with the newest key. A running cluster is "
+                     "stopped while this happens."),
+                  tr("Re-encrypt"), DialogFrame::primary, [this] {
+                      rewrite(api::ChangeKey{api::KeyAction::re_encrypt},
+                              tr("All files use the newest key. You can delete the others."));
+                  });
 }
 
 void KeysTab::rewrite(const api::Command& command, const QString& done) {
@@ -226,10 +217,12 @@ void KeysTab::rewrite(const api::Command& command, const QString& done) {
 void KeysTab::unlock() {
     cluster_.unlock([self = QPointer(this)](const QString& failure) {
         if (!self || failure.isEmpty()) return;
-        auto* dialog = new FormDialog(self->cluster_, tr("Locate the master key"), failure, self->window());
-        const QLineEdit* file = dialog->addFile(tr("Master key"));
-        dialog->openWithCommand(tr("Unlock"), "primary"_L1,
-                                [file] { return api::UseMasterKey{{file->text().toStdString(), {}}, {}}; });
+        auto* dialog = new DialogFrame(tr("Locate the master key"), failure, self->window());
+        QLineEdit* file = dialog->form().addPath(tr("Master key"), FormLayout::Path::file);
+        dialog->form().require(file, tr("Choose the key file."));
+        dialog->openWithCommand(self->cluster_, tr("Unlock"), [file] {
+            return api::UseMasterKey{{expandUserPath(file->text()).toStdString(), {}}, {}};
+        });
     });
 }
 
@@ -241,11 +234,12 @@ void KeysTab::confirmKeyAction(api::KeyAction action) {
                       "cannot start until the key is enabled again.");
     if (deletes)
         what = tr("Only a key that no file uses can be deleted. Click Enable to cancel a pending deletion.");
-    auto* dialog = new FormDialog(
-        cluster_, (deletes ? tr("Delete key %1?") : tr("Disable key %1?")).arg(key->id), what, window());
+    auto* dialog = new DialogFrame((deletes ? tr("Delete key %1?") : tr("Disable key %1?")).arg(key->id),
+                                   what, window());
     connect(dialog, &QDialog::accepted, &list_->banner(), &QWidget::hide);
-    dialog->openWithCommand(deletes ? tr("Delete in 30 days") : tr("Disable"), "danger"_L1,
-                            [action, id = key->id] { return api::ChangeKey{action, id}; });
+    dialog->openWithCommand(
+        cluster_, deletes ? tr("Delete in 30 days") : tr("Disable"),
+        [action, id = key->id] { return api::ChangeKey{action, id}; }, DialogFrame::danger);
 }
 
 void KeysTab::saveMasterKey() {

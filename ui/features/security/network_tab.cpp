@@ -1,6 +1,6 @@
 #include "ui/features/security/network_tab.h"
 
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/security_list.h"
 
@@ -79,15 +79,16 @@ void NetworkTab::change(const api::SetNetworkRules& rules, const QString& done) 
 }
 
 void NetworkTab::add(const QString& addresses) {
-    auto* dialog = new FormDialog(cluster_, tr("Add network rule"),
-                                  tr("Connections that match no rule are rejected. Local programs connect "
-                                     "from 127.0.0.1. The cluster's own nodes are always allowed."),
-                                  window());
-    const QLineEdit* from = dialog->addLine(tr("Addresses"), addresses, u"172.17.0.0/16"_s);
-    const QLineEdit* ports = dialog->addLine(tr("Ports"), {}, tr("all; or 9096, or 9092-9096"));
+    auto* dialog = new DialogFrame(tr("Add network rule"),
+                                   tr("Connections that match no rule are rejected. Local programs connect "
+                                      "from 127.0.0.1. The cluster's own nodes are always allowed."),
+                                   window());
+    QLineEdit* from = dialog->form().addLine(tr("Addresses"), addresses, u"172.17.0.0/16"_s);
+    dialog->form().require(from, tr("Enter an address or a range."));
+    const QLineEdit* ports = dialog->form().addLine(tr("Ports"), {}, tr("all; or 9096, or 9092-9096"));
     connect(dialog, &QDialog::accepted, &list_->banner(),
             &QWidget::hide); // Its Undo would restore outdated rules.
-    dialog->openWithCommand(tr("Add rule"), "primary"_L1, [this, from, ports] {
+    dialog->openWithCommand(cluster_, tr("Add rule"), [this, from, ports] {
         QString rule = from->text().trimmed();
         if (const QString range = ports->text().trimmed(); !range.isEmpty() && range != "all"_L1)
             rule = (rule.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(rule, range);

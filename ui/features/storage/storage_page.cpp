@@ -5,8 +5,8 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/features/storage/tier_lines.h"
@@ -154,20 +154,16 @@ void StoragePage::chooseStore() {
                          : tr("Topics can then move their old segments to the remote store. As on MSK, this "
                               "cannot be turned off again.");
     if (cluster_.isRunning() && !store) what += u' ' + tr("The nodes restart one at a time.");
-    auto* dialog = new FormDialog(
-        cluster_, store ? tr("Change the remote store") : tr("Enable tiered storage"), what, window());
+    auto* dialog =
+        new DialogFrame(store ? tr("Change the remote store") : tr("Enable tiered storage"), what, window());
     storeDialog_ = dialog;
-    auto* fields = new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog);
-    fields->setMinimumWidth(fontMetrics().averageCharWidth() * 64);
-    dialog->form().addRow(fields);
-    dialog->layout()->setSizeConstraint(QLayout::SetFixedSize);
+    auto* fields =
+        dialog->form().addWide(new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog));
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
-    dialog->openWithAsyncAction(store ? tr("Save") : tr("Enable"), "primary"_L1,
-                                [this, fields](const auto& done) {
-                                    if (const QString problem = fields->problem(); !problem.isEmpty())
-                                        return done(problem);
-                                    enable(fields->config(), done);
-                                });
+    dialog->openWithAction(cluster_, store ? tr("Save") : tr("Enable"), [=, this] {
+        if (const QString problem = fields->problem(); !problem.isEmpty()) return dialog->showError(problem);
+        enable(fields->config(), dialog->beginWork());
+    });
 }
 
 void StoragePage::enable(const api::RemoteStoreConfig& store,

@@ -3,7 +3,7 @@
 #include "api/analysis/destructive_configs.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/banner.h"
@@ -11,7 +11,6 @@
 #include "ui/features/storage/tiering_fields.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 
 namespace ui {
 
@@ -65,31 +64,22 @@ QString tieringUnavailableReason(const ClusterContext& cluster, std::string_view
 }
 
 void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidget* window) {
-    auto* dialog = new QDialog(window);
-    dialog->setObjectName(u"topicTiering"_s);
     const QString name = qt(topic.name),
                   verb = topic.remote_storage ? TopicTiering::tr("Save") : TopicTiering::tr("Enable tiering");
-    QVBoxLayout* column = beginDialog(
-        dialog, TopicTiering::tr("Tiered storage for %1").arg(name),
+    auto* dialog = new DialogFrame(
+        TopicTiering::tr("Tiered storage for %1").arg(name),
         TopicTiering::tr("Closed segments are copied to the remote store. They leave the brokers after the "
-                         "local retention, and are deleted after the total retention."));
-    auto* fields = new TieringFields(&topic, dialog);
-    auto* banner = new Banner(dialog);
-    column->addWidget(fields);
-    column->addWidget(banner);
-    column->setSizeConstraint(QLayout::SetFixedSize);
-    QObject::connect(fields, &TieringFields::changed, banner, &QWidget::hide);
-    endDialog(dialog, verb, "primary"_L1, [=, &cluster] {
-        if (const QString problem = fields->problem(); !problem.isEmpty())
-            return banner->showMessage(Banner::Kind::bad, problem);
+                         "local retention, and are deleted after the total retention."),
+        window);
+    TieringFields* fields = dialog->form().addWide(new TieringFields(&topic, dialog));
+    dialog->form().addRule(fields, [fields] { return fields->problem(); });
+    withName(dialog, "topicTiering")->openWithAction(cluster, verb, [=, &cluster] {
         api::AlterConfig change{{api::ConfigResource::topic, topic.name}, fields->changes()};
         const bool canDelete = std::ranges::any_of(
             change.changes, [](const auto& it) { return !it.second || api::can_delete_records(it.first); });
         if (!topic.remote_storage) change.changes["remote.storage.enable"] = "true";
         if (change.changes.empty()) return dialog->accept();
-        const auto send = [=, &cluster] {
-            submitOrShowError(cluster, change, banner, [dialog] { dialog->accept(); });
-        };
+        const auto send = [=, &cluster] { dialog->run(cluster, change); };
         if (!canDelete) return send();
         confirmDeletionInProduction(cluster, dialog,
                                     {name, TopicTiering::tr("Change the retention of %1?").arg(name),
@@ -97,7 +87,6 @@ void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidg
                                      verb},
                                     send);
     });
-    openDialog(cluster, dialog);
 }
 
 void disableTopicTiering(ClusterContext& cluster, const std::string& topic, Banner* banner) {

@@ -5,20 +5,15 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/filter_bar.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/log_view.h"
 
-#include <QCheckBox>
 #include <QDateTime>
-#include <QLabel>
-#include <QLineEdit>
 #include <QMenu>
 
 namespace ui {
@@ -259,13 +254,13 @@ void LogsPage::showLevels(api::MonitoringSettings settings) {
 }
 
 void LogsPage::promptLogFolder(api::MonitoringSettings settings) {
-    auto* dialog = new FormDialog(*cluster_, tr("Deliver broker logs"),
-                                  tr("Logs are written every minute as gzip files, with the same keys that "
-                                     "MSK uses in S3. Leave the folder empty to disable delivery."),
-                                  window());
-    QLineEdit* folder = dialog->addLine(tr("Folder"), qt(settings.log_folder), u"~/broker-logs"_s);
+    auto* dialog = new DialogFrame(tr("Deliver broker logs"),
+                                   tr("Logs are written every minute as gzip files, with the same keys that "
+                                      "MSK uses in S3. Leave the folder empty to disable delivery."),
+                                   window());
+    QLineEdit* folder = dialog->form().addLine(tr("Folder"), qt(settings.log_folder), u"~/broker-logs"_s);
     folder->setObjectName(u"logFolder"_s);
-    dialog->openWithCommand(tr("Save"), "primary"_L1, [folder, shown = folder->text()]() -> api::Command {
+    dialog->openWithCommand(*cluster_, tr("Save"), [folder, shown = folder->text()]() -> api::Command {
         // DeliverLogs marks its folder as trusted, so do not send a path that the user has not entered.
         if (folder->text() == shown) return api::DescribeMonitoring();
         return api::DeliverLogs{expandUserPath(folder->text()).toStdString()};

@@ -3,26 +3,13 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
 #include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/pair_table.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/quantity_edit.h"
 #include "ui/features/storage/tiering_fields.h"
 #include "ui/features/storage/topic_tiering.h"
 
-#include <QCheckBox>
-#include <QComboBox>
-#include <QDialogButtonBox>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
-#include <QRegularExpression>
-#include <QResizeEvent>
-#include <QScreen>
-#include <QScrollArea>
 #include <QSlider>
-#include <QSpinBox>
-#include <QVBoxLayout>
 #include <algorithm>
 
 namespace ui {
@@ -34,208 +21,103 @@ namespace {
 constexpr qint64 hour = 3'600'000, day = 24 * hour;
 constexpr qint64 mebi = 1LL << 20, gibi = 1LL << 30;
 
-void showMessage(QLabel* label, const QString& text, style::Tone tone) {
-    label->setText(text);
-    style::setTone(label, tone);
-}
-
 } // namespace
 
 CreateTopicDialog::CreateTopicDialog(ClusterContext& cluster, QWidget* parent)
-    : QDialog(parent), cluster_(cluster) {
-    setWindowTitle(tr("Create topic"));
-    auto* content = new QWidget;
-    content->setProperty("ground", u"none"_s);
-    column_ = new QVBoxLayout(content);
-    column_->setContentsMargins(20, 18, 20, 6);
-    column_->setSpacing(3);
-    buildFields();
-    column_->addStretch();
-    fields_ = new QScrollArea(this);
-    fields_->setWidgetResizable(true);
-    fields_->setFrameShape(QFrame::NoFrame);
-    fields_->setFocusPolicy(Qt::NoFocus);
-    fields_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    fields_->setWidget(content);
-    auto* buttons = new QDialogButtonBox(this);
-    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    create_ = buttons->addButton(tr("Create topic"), QDialogButtonBox::AcceptRole);
-    style::setKind(create_, "primary"_L1);
-    create_->setDefault(true);
-    connect(buttons, &QDialogButtonBox::accepted, this, &CreateTopicDialog::create);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    errorLabel_ = new QLabel(this);
-    errorLabel_->setWordWrap(true);
-    style::setTone(errorLabel_, style::Tone::bad);
-    errorLabel_->hide();
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(20, 6, 20, 16);
-    foot->setSpacing(10);
-    foot->addWidget(errorLabel_);
-    foot->addWidget(buttons);
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
-    whole->addWidget(fields_, 1);
-    whole->addLayout(foot);
-    connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &CreateTopicDialog::check);
-    resizeTimer_.setSingleShot(true);
-    connect(&resizeTimer_, &QTimer::timeout, this, &CreateTopicDialog::growToFit);
-    content->installEventFilter(this);
-    check();
-    ensurePolished();
-    constexpr int wide = 560;
-    const int wanted = column_->totalHeightForWidth(wide) + foot->sizeHint().height();
-    resize(wide, std::min(wanted, screen()->availableGeometry().height()));
-    name_->setFocus();
-}
-
-// growToFit() is deferred, because resizing the window during a layout pass would re-enter the layout.
-bool CreateTopicDialog::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) {
-        const auto* resized = static_cast<QResizeEvent*>(event);
-        if (resized->oldSize().height() != resized->size().height()) resizeTimer_.start(0);
-    }
-    return QDialog::eventFilter(watched, event);
-}
-
-void CreateTopicDialog::growToFit() {
-    const int missing = fields_->widget()->height() - fields_->viewport()->height();
-    const int room = screen()->availableGeometry().bottom() - frameGeometry().bottom();
-    if (missing > 0 && room > 0) resize(width(), height() + std::min(missing, room));
-    // On a small screen, keep the edited row and its error visible.
-    if (overrides_->isAncestorOf(focusWidget()))
-        fields_->ensureWidgetVisible(overrides_, 0, overridesHint_->height() + column_->spacing());
-}
-
-QLabel* CreateTopicDialog::addField(const QString& title, QWidget* field, QLayout* line) {
-    auto* caption = new QLabel(title, this);
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
-    caption->setBuddy(field);
-    if (field->accessibleName().isEmpty()) field->setAccessibleName(title);
-    auto* hint = new QLabel(this);
-    hint->setWordWrap(true);
-    style::styleLabel(hint, style::Text::caption, style::Tone::muted);
-    hint->setMinimumHeight(hint->fontMetrics().height());
-    column_->addWidget(caption);
-    if (line)
-        column_->addLayout(line);
-    else
-        column_->addWidget(field);
-    column_->addWidget(hint);
-    column_->addSpacing(4);
-    return hint;
-}
-
-void CreateTopicDialog::buildFields() {
-    name_ = new QLineEdit(this);
-    name_->setMaxLength(300);
-    name_->setPlaceholderText(tr("orders"));
-    nameHint_ = addField(tr("Name"), name_);
-    connect(name_, &QLineEdit::textChanged, this, &CreateTopicDialog::check);
-    buildPartitions();
-    buildConfigs();
-    overrides_ = new PairTable(tr("Additional configuration"), tr("Key"), false, this);
+    : DialogFrame(tr("Create topic"), {}, parent), cluster_(cluster) {
+    addName();
+    addPartitions();
+    addQuantities();
+    addCleanupPolicy();
+    overrides_ = form().addWide(new PairTable(tr("Additional configuration"), tr("Key"), false, this));
     overrides_->makeRoomFor(u"message.timestamp.before.max.ms"_s); // The longest common key.
-    column_->addWidget(overrides_);
-    overridesHint_ = new QLabel(this);
-    overridesHint_->setWordWrap(true);
-    style::styleLabel(overridesHint_, style::Text::caption, style::Tone::bad);
-    column_->addWidget(overridesHint_);
-    connect(overrides_, &PairTable::changed, this, &CreateTopicDialog::check);
+    form().addRule(overrides_, [this] { return overridesProblem(); });
+    setSubmit(tr("Create topic"), [this] {
+        beginWork(tr("Creating the topic…"));
+        cluster_.bridge().submit(command(), this,
+                                 [this](const api::ResponseBody& response) { onResponse(response); });
+    });
+    connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &DialogFrame::validate);
+    resizeInCharacters(96);
 }
 
-void CreateTopicDialog::buildPartitions() {
-    partitions_ = new QSpinBox(this);
+void CreateTopicDialog::addName() {
+    name_ = form().addLine(tr("Name"), {}, tr("orders"));
+    name_->setMaxLength(300);
+    form().require(name_, tr("Type a name first."));
+    form().addRule(name_, [this] {
+        // The new topic can be listed before the response arrives.
+        if (isBusy()) return QString();
+        const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
+        return verdict.kind == NameValidation::Kind::wrong ? verdict.message : QString();
+    });
+    form().onChange([this] {
+        const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
+        const bool warns = verdict.kind == NameValidation::Kind::warning;
+        form().setHint(name_, warns ? verdict.message : tr("Letters, digits, “.”, “_” and “-”, at most 249."),
+                       warns);
+    });
+}
+
+void CreateTopicDialog::addPartitions() {
+    const auto brokers = cluster_.bridge().brokers().size();
+    auto* slider = new QSlider(Qt::Horizontal);
+    partitions_ = form().add(tr("Partitions"), new QSpinBox, {slider});
     partitions_->setRange(1, maxPartitions);
-    partitions_->setValue(defaultPartitions(cluster_.bridge().brokers().size()));
-    slider_ = new QSlider(Qt::Horizontal, this);
-    slider_->setRange(1, 48);
-    slider_->setAccessibleName(tr("Partitions"));
-    slider_->setValue(partitions_->value());
-    connect(slider_, &QSlider::valueChanged, this, [this](int value) {
+    slider->setRange(1, 48);
+    slider->setAccessibleName(tr("Partitions"));
+    connect(slider, &QSlider::valueChanged, this, [this, slider](int value) {
         // When the slider is at its maximum, keep a larger number that was typed into the spin box.
-        if (value < slider_->maximum() || partitions_->value() < value) partitions_->setValue(value);
+        if (value < slider->maximum() || partitions_->value() < value) partitions_->setValue(value);
     });
-    connect(partitions_, &QSpinBox::valueChanged, this, [this](int value) {
-        slider_->setValue(std::min(value, slider_->maximum()));
-        check();
-    });
-    auto* line = new QHBoxLayout;
-    line->addWidget(partitions_);
-    line->addWidget(slider_, 1);
-    partitionsHint_ = addField(tr("Partitions"), partitions_, line);
+    connect(partitions_, &QSpinBox::valueChanged, slider, &QSlider::setValue);
+    partitions_->setValue(defaultPartitions(brokers));
 
-    replication_ = new QSpinBox(this);
-    const int maxFactor = cluster_.bridge().cluster().max_replication_factor;
-    replication_->setRange(1, std::max(1, maxFactor));
-    replication_->setValue(
-        std::clamp(cluster_.bridge().cluster().default_replication_factor, 1, std::max(1, maxFactor)));
-    auto* alone = new QHBoxLayout;
-    alone->addWidget(replication_);
-    alone->addStretch(1);
-    replicationHint_ = addField(tr("Replication factor"), replication_, alone);
-    replication_->setEnabled(maxFactor > 1);
-    const auto explain = [this, maxFactor] {
+    const api::ClusterRow& row = cluster_.bridge().cluster();
+    replication_ = form().addNumber(tr("Replication factor"), {1, std::max(1, row.max_replication_factor)},
+                                    row.default_replication_factor);
+    replication_->setEnabled(replication_->maximum() > 1);
+    form().onChange([this, brokers] {
+        form().setHint(partitions_, partitionsHint(partitions_->value(), static_cast<int>(brokers)));
         const int replicas = replication_->value();
-        replicationHint_->setText(
-            maxFactor <= 1  ? tr("There is one broker: each partition has one replica.")
-            : replicas == 1 ? tr("One replica: a partition is offline while its broker is down.")
+        form().setHint(
+            replication_,
+            replication_->maximum() == 1 ? tr("There is one broker: each partition has one replica.")
+            : replicas == 1              ? tr("One replica: a partition is offline while its broker is down.")
                             : tr("Replicas on %1 brokers, spread across AZs where possible.").arg(replicas));
+    });
+}
+
+void CreateTopicDialog::addQuantities() {
+    const auto add = [this](const QString& label, Quantity kind, std::initializer_list<qint64> usual) {
+        QuantityEdit* edit = form().add(label, new QuantityEdit(kind, usual));
+        form().addRule(edit, [edit] { return edit->isValid() ? QString() : edit->hint(); });
+        form().onChange([this, edit] { form().setHint(edit, edit->hint()); });
+        return edit;
     };
-    connect(replication_, &QSpinBox::valueChanged, this, explain);
-    explain();
+    retentionTime_ = add(tr("Retention"), Quantity::duration, {hour, day, 3 * day, 7 * day, 30 * day, -1});
+    retentionSize_ = add(tr("Retention per partition"), Quantity::bytes, {100 * mebi, gibi, 10 * gibi, -1});
+    messageSize_ = add(tr("Max message size"), Quantity::bytes, {mebi, 5 * mebi, 10 * mebi, 50 * mebi});
 }
 
-void CreateTopicDialog::buildConfigs() {
-    retentionTime_ = new QuantityEdit(Quantity::duration, {hour, day, 3 * day, 7 * day, 30 * day, -1}, this);
-    retentionTime_->setAccessibleName(tr("Retention"));
-    retentionSize_ = new QuantityEdit(Quantity::bytes, {100 * mebi, gibi, 10 * gibi, -1}, this);
-    retentionSize_->setAccessibleName(tr("Retention size per partition"));
-    auto* retention = new QHBoxLayout;
-    retention->addWidget(retentionTime_, 1);
-    retention->addWidget(new QLabel(tr("and at most"), this));
-    retention->addWidget(retentionSize_, 1);
-    retention->addWidget(new QLabel(tr("per partition"), this));
-    retentionHint_ = addField(tr("Retention"), retentionTime_, retention);
-
-    cleanup_ = new QComboBox(this);
-    cleanup_->addItem(tr("delete: remove old records by time and size"), u"delete"_s);
-    cleanup_->addItem(tr("compact: keep the newest record of each key"), u"compact"_s);
-    cleanup_->addItem(tr("compact and delete: both"), u"compact,delete"_s);
-    buildTiering();
-    messageSize_ = new QuantityEdit(Quantity::bytes, {mebi, 5 * mebi, 10 * mebi, 50 * mebi}, this);
-    messageHint_ = addField(tr("Max message size"), messageSize_);
-    for (QuantityEdit* edit : {retentionTime_, retentionSize_, messageSize_})
-        connect(edit, &QuantityEdit::changed, this, &CreateTopicDialog::check);
-}
-
-void CreateTopicDialog::buildTiering() {
-    tiered_ = new QCheckBox(tr("Tiered storage"), this);
-    tiered_->setObjectName(u"tieredTopic"_s);
-    auto* line = new QHBoxLayout;
-    line->setSpacing(12);
-    line->addWidget(cleanup_, 1);
-    line->addWidget(tiered_);
-    addField(tr("Cleanup policy"), cleanup_, line)->hide();
-    column_->addWidget(tiering_ = new TieringFields(nullptr, this));
-    tiering_->hide();
-    const auto followPolicy = [this] {
-        enableUnless(tiered_,
-                     tieringUnavailableReason(cluster_, cleanup_->currentData().toString().toStdString()),
+void CreateTopicDialog::addCleanupPolicy() {
+    cleanup_ = form().addChoice(tr("Cleanup policy"),
+                                {{tr("delete: remove old records by time and size"), u"delete"_s},
+                                 {tr("compact: keep the newest record of each key"), u"compact"_s},
+                                 {tr("compact and delete: both"), u"compact,delete"_s}});
+    tiered_ = withName(form().addCheck(tr("Tiered storage")), "tieredTopic");
+    tiering_ = form().addWide(new TieringFields(nullptr, this));
+    form().addRule(tiering_, [this] { return tiering_->problem(); });
+    form().onChange([this] {
+        enableUnless(tiered_, tieringUnavailableReason(cluster_, cleanup_->text()),
                      tr("Move old segments to the remote store (remote.storage.enable). The retention then "
                         "covers both tiers."));
         if (!tiered_->isEnabled()) tiered_->setChecked(false);
-    };
-    followPolicy();
-    connect(cleanup_, &QComboBox::currentIndexChanged, this, followPolicy);
-    connect(tiered_, &QCheckBox::toggled, tiering_, &QWidget::setVisible);
-    connect(tiered_, &QCheckBox::toggled, this, &CreateTopicDialog::check);
-    connect(tiering_, &TieringFields::changed, this, &CreateTopicDialog::check);
+        form().setFieldVisible(tiering_, tiered_->isChecked());
+    });
 }
 
 QString CreateTopicDialog::overridesProblem() const {
-    if (tiered_->isChecked() && !tiering_->problem().isEmpty()) return tiering_->problem();
     for (const PairTable::Pair& pair : overrides_->pairs()) {
         if (pair.key.trimmed().isEmpty()) return tr("A setting needs a key.");
         api::ConfigEntry entry;
@@ -245,41 +127,6 @@ QString CreateTopicDialog::overridesProblem() const {
             return tr("%1 must be one of %2.").arg(pair.key, choices.join(u", "_s));
     }
     return {};
-}
-
-QString CreateTopicDialog::problem() const {
-    if (requestInFlight_) return tr("Creating the topic…");
-    const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
-    if (verdict.kind == NameValidation::Kind::wrong)
-        return verdict.message.isEmpty() ? tr("Type a name first.") : verdict.message;
-    for (const QuantityEdit* edit : {retentionTime_, retentionSize_, messageSize_})
-        if (!edit->isValid()) return edit->hint();
-    return overridesProblem();
-}
-
-void CreateTopicDialog::check() {
-    const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
-    const bool wrong = verdict.kind == NameValidation::Kind::wrong && !name_->text().isEmpty();
-    style::setStyleProperty(name_, "invalid", wrong);
-    if (verdict.message.isEmpty())
-        showMessage(nameHint_, tr("Letters, digits, “.”, “_” and “-”, at most 249."), style::Tone::muted);
-    else
-        showMessage(nameHint_, verdict.message, wrong ? style::Tone::bad : style::Tone::warning);
-    showMessage(partitionsHint_,
-                partitionsHint(partitions_->value(), static_cast<int>(cluster_.bridge().brokers().size())),
-                style::Tone::muted);
-    const bool retentionFine = retentionTime_->isValid() && retentionSize_->isValid();
-    const QStringList hints{retentionTime_->hint(), retentionSize_->hint()};
-    showMessage(retentionHint_, QStringList(hints.filter(QRegularExpression(u"."_s))).join(u" · "_s),
-                retentionFine ? style::Tone::muted : style::Tone::bad);
-    showMessage(messageHint_, messageSize_->hint(),
-                messageSize_->isValid() ? style::Tone::muted : style::Tone::bad);
-    overridesHint_->setText(overridesProblem());
-    overridesHint_->setVisible(!overridesHint_->text().isEmpty());
-    errorLabel_->hide();
-    const QString reason = problem();
-    create_->setEnabled(reason.isEmpty());
-    create_->setToolTip(reason);
 }
 
 api::CreateTopic CreateTopicDialog::command() const {
@@ -298,55 +145,28 @@ api::CreateTopic CreateTopicDialog::command() const {
         for (const auto& [key, value] : tiering_->changes())
             if (value) command.configs[key] = *value;
     }
-    if (cleanup_->currentIndex() > 0)
-        command.configs["cleanup.policy"] = cleanup_->currentData().toString().toStdString();
+    if (cleanup_->currentIndex() > 0) command.configs["cleanup.policy"] = cleanup_->text();
     for (const PairTable::Pair& pair : overrides_->pairs())
         command.configs[pair.key.trimmed().toStdString()] =
             pair.value.value_or(QString()).trimmed().toStdString();
     return command;
 }
 
-void CreateTopicDialog::create() {
-    if (!problem().isEmpty()) return;
-    requestInFlight_ = true;
-    create_->setEnabled(false);
-    cluster_.bridge().submit(command(), this,
-                             [this](const api::ResponseBody& response) { onResponse(response); });
-}
-
 void CreateTopicDialog::onResponse(const api::ResponseBody& response) {
-    requestInFlight_ = false;
-    if (const auto* failed = response.get_if<api::Failed>()) {
-        check();
-        showError(*failed);
-        return;
+    const auto* failed = response.get_if<api::Failed>();
+    if (!failed) {
+        finish();
+        return cluster_.go(u"topic"_s, {name_->text()});
     }
-    const QString name = name_->text();
-    accept();
-    cluster_.go(u"topic"_s, {name});
-}
-
-void CreateTopicDialog::showError(const api::Failed& failed) {
-    const QString message = failureMessage(failed);
-    switch (failed.code) {
-    case kafka::ErrorCode::invalid_topic_exception:
-    case kafka::ErrorCode::topic_already_exists:
-        showMessage(nameHint_, message, style::Tone::bad);
-        return;
-    case kafka::ErrorCode::invalid_partitions:
-        showMessage(partitionsHint_, message, style::Tone::bad);
-        return;
-    case kafka::ErrorCode::invalid_replication_factor:
-        showMessage(replicationHint_, message, style::Tone::bad);
-        return;
-    case kafka::ErrorCode::invalid_config:
-        overridesHint_->setText(message);
-        overridesHint_->show();
-        return;
-    default:
-        errorLabel_->setText(message);
-        errorLabel_->show();
-    }
+    const std::map<kafka::ErrorCode, QWidget*> fields{
+        {kafka::ErrorCode::invalid_topic_exception, name_},
+        {kafka::ErrorCode::topic_already_exists, name_},
+        {kafka::ErrorCode::invalid_partitions, partitions_},
+        {kafka::ErrorCode::invalid_replication_factor, replication_},
+        {kafka::ErrorCode::invalid_config, overrides_}};
+    if (!fields.contains(failed->code)) return showError(failureMessage(*failed));
+    form().showError(fields.at(failed->code), failureMessage(*failed));
+    showError({});
 }
 
 } // namespace ui

@@ -29,21 +29,19 @@ QString topicCount(const ClusterContext& cluster) {
 }
 
 /// Returns an action that opens a confirmation dialog for the current or a chosen topic.
-template <class Dialog>
-ActionInfo topicDialogAction(const QString& id, const QString& title, const QString& keywords) {
+ActionInfo topicDialogAction(decltype(&promptDeleteTopic) prompt, const QString& id, const QString& title,
+                             const QString& keywords) {
     ActionInfo action{.id = id, .title = title, .icon = u"trash"_s, .keywords = keywords};
     action.disabledReason = [](const ClusterContext* cluster) {
         const QString reason = topicAdminDisabledReason(*cluster);
         return reason.isEmpty() ? noResourceReason(*cluster, ResourceType::topic) : reason;
     };
-    action.run = [title](ClusterContext* cluster, QWidget* window) {
-        withSelectedResource(*cluster, window, ResourceType::topic, title,
-                             [cluster, window](const QString& name) {
-                                 const auto& topics = cluster->bridge().topics();
-                                 const auto found = topics.find({name.toStdString()});
-                                 if (found != topics.end() && !found->second.internal)
-                                     openDialog(*cluster, new Dialog(*cluster, found->second, window));
-                             });
+    action.run = [title, prompt](ClusterContext* cluster, QWidget* window) {
+        withSelectedResource(*cluster, window, ResourceType::topic, title, [=](const QString& name) {
+            const auto& topics = cluster->bridge().topics();
+            const auto found = topics.find({name.toStdString()});
+            if (found != topics.end() && !found->second.internal) prompt(*cluster, found->second, window);
+        });
     };
     return action;
 }
@@ -91,11 +89,11 @@ void addTopicPanes(PaneRegistry& registry) {
         .run = [](ClusterContext* cluster,
                   QWidget* window) { openDialog(*cluster, new CreateTopicDialog(*cluster, window)); },
         .keywords = u"new topic, add topic"_s});
-    registry.add(topicDialogAction<DeleteTopicDialog>(u"topic.delete"_s, TopicPanes::tr("Delete topic…"),
-                                                      u"remove topic, drop"_s));
-    registry.add(topicDialogAction<DeleteRecordsDialog>(u"topic.delete_records"_s,
-                                                        TopicPanes::tr("Delete records…"),
-                                                        u"truncate, purge, log start offset"_s));
+    registry.add(topicDialogAction(promptDeleteTopic, u"topic.delete"_s, TopicPanes::tr("Delete topic…"),
+                                   u"remove topic, drop"_s));
+    registry.add(topicDialogAction(promptDeleteRecords, u"topic.delete_records"_s,
+                                   TopicPanes::tr("Delete records…"),
+                                   u"truncate, purge, log start offset"_s));
     registry.add(resourceAction(ResourceType::topic, u"topic.records"_s, TopicPanes::tr("Browse records"),
                                 u"consume, read, messages, live tail, search, filter, export"_s,
                                 {u"records"_s}));

@@ -158,7 +158,7 @@ void TopicsPane::createTopic() {
 void TopicsPane::deleteTopic() {
     const api::TopicRow* topic = current();
     if (!topic || isProtectedTopic(*topic) || !topicAdminDisabledReason(cluster_).isEmpty()) return;
-    openDialog(cluster_, new DeleteTopicDialog(cluster_, *topic, window()));
+    promptDeleteTopic(cluster_, *topic, window());
 }
 
 void TopicsPane::fillTopicMenu(QMenu& menu) {
@@ -178,7 +178,7 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
     menu.addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu.addSeparator();
     QAction* purge = menu.addAction(tr("Delete records…"), this, [this, row = *topic] {
-        openDialog(cluster_, new DeleteRecordsDialog(cluster_, row, window()));
+        promptDeleteRecords(cluster_, row, window());
     });
     QAction* remove = menu.addAction(tr("Delete topic…"), this, &TopicsPane::deleteTopic);
     for (QAction* action : {purge, remove}) {
