@@ -6,7 +6,7 @@
 #include "app/sessions.h"
 #include "context.h"
 #include "support/test_program.h"
-#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/msk/account_page.h"
