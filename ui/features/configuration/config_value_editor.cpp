@@ -5,6 +5,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/filter_bar.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/configuration/config_rules.h"
 
 #include <QAbstractButton>
@@ -36,8 +37,7 @@ ConfigValueEditor::ConfigValueEditor(QWidget* parent) : QWidget(parent) {
     choices_ = new QComboBox(this);
     choices_->setAccessibleName(tr("Value"));
     connect(choices_, &QComboBox::textActivated, this, &ConfigValueEditor::valueChosen);
-    defaultLabel_ = new ElidedLabel(this);
-    style::styleLabel(defaultLabel_, style::Text::caption, style::Tone::muted);
+    defaultLabel_ = makeSummary(this, style::Text::caption);
     row->addWidget(lineEdit_, 1);
     row->addWidget(choices_);
     row->addWidget(defaultLabel_, 1);

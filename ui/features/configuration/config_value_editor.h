@@ -7,7 +7,6 @@
 #include <QWidget>
 #include <optional>
 
-class QAbstractButton;
 class QButtonGroup;
 class QComboBox;
 class QLabel;

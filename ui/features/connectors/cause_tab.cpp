@@ -1,14 +1,10 @@
 #include "ui/features/connectors/cause_tab.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/dead_letter_tab.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 namespace ui {

@@ -2,21 +2,12 @@
 
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/page_actions.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/dataflow/flow_detail.h"
 #include "ui/features/dataflow/flow_painter.h"
 #include "ui/features/dataflow/flow_sources.h"
 #include "ui/features/dataflow/flow_view.h"
 
 #include <QCheckBox>
-#include <QLineEdit>
-#include <QMenu>
-#include <QSplitter>
 
 namespace ui {
 
@@ -53,23 +44,17 @@ DataFlowPage::DataFlowPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     auto* body = new QWidget(this);
     auto* column = new QBoxLayout(QBoxLayout::TopToBottom, body);
     sources_ = new FlowSources(cluster, *body);
-    sources_->fillAddMenu(*addMenu_);
     layout()->addWidget(body);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(limitations_ = new QLabel(body));
+    column->addWidget(limitations_ = makeNote({}, body));
     limitations_->setObjectName(u"flowLimitations"_s);
-    limitations_->setTextFormat(Qt::PlainText);
-    limitations_->setWordWrap(true);
-    style::setTone(limitations_, style::Tone::muted);
-    column->addWidget(splitter_ = new QSplitter(Qt::Vertical, body), 1);
+    QWidget* canvas = buildCanvas();
+    column->addWidget(splitter_ = makeSplitter(Qt::Vertical, canvas, 13, detail_ = new FlowDetail(body), 7),
+                      1);
     column->addWidget(empty_ = new EmptyState(body), 1);
     body->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     empty_->setObjectName(u"flowEmpty"_s);
     empty_->hide();
-    splitter_->setChildrenCollapsible(false);
-    splitter_->addWidget(buildCanvas());
-    splitter_->addWidget(detail_ = new FlowDetail(splitter_));
-    splitter_->setSizes({6500, 3500});
     setFocusProxy(view_);
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &DataFlowPage::refresh);
@@ -84,9 +69,8 @@ DataFlowPage::~DataFlowPage() {
 }
 
 void DataFlowPage::buildHeader() {
-    filter_ = makeFilterLine(DataFlow::tr("Filter by name"), DataFlow::tr("Filter by name"), this);
+    filter_ = new FilterEdit(DataFlow::tr("Filter by name"), this);
     filter_->setObjectName(u"flowFilter"_s);
-    filter_->setMinimumWidth(130);
     auto* span = new Choice(DataFlow::tr("Time window"),
                             {{DataFlow::tr("Last 15 seconds"), 15},
                              {DataFlow::tr("Last minute"), 60},
@@ -97,19 +81,14 @@ void DataFlowPage::buildHeader() {
     span->choose(60);
     problemsOnly_ = new QCheckBox(DataFlow::tr("Problems only"), this);
     trace_ = makeButton(DataFlow::tr("Trace a record…"), "traceRecord", this, [this] { traceRecord(); });
-    beginPage(this, DataFlow::tr("Data flow"), {filter_, span, problemsOnly_}, {trace_, buildAddButton()});
+    auto* add = new MenuButton(DataFlow::tr("Add"), "addToFlow", this,
+                               [this](QMenu& menu) { sources_->fillAddMenu(menu); });
+    style::setKind(add, "primary"_L1);
+    beginPage(this, DataFlow::tr("Data flow"), {}, {trace_, add})
+        ->addLayout(filterBar(filter_, {span, problemsOnly_}));
     connect(filter_, &QLineEdit::textChanged, this, &DataFlowPage::refilter);
     connect(problemsOnly_, &QCheckBox::toggled, this, &DataFlowPage::refilter);
     connect(span, &Choice::changed, this, [this, span] { sources_->setWindow(span->number()); });
-}
-
-QPushButton* DataFlowPage::buildAddButton() {
-    QPushButton* button = makeButton(DataFlow::tr("Add"), "addToFlow", this, {});
-    style::setKind(button, "primary"_L1);
-    button->setStyleSheet(
-        u"QPushButton::menu-indicator { subcontrol-position: right center; right: 6px; }"_s);
-    button->setMenu(addMenu_ = new QMenu(button));
-    return button;
 }
 
 QWidget* DataFlowPage::buildCanvas() {
@@ -142,12 +121,6 @@ QWidget* DataFlowPage::buildCanvas() {
 
 void DataFlowPage::open(const QStringList& path) {
     if (std::exchange(focusId_, path.value(0)) != path.value(0)) refilter();
-}
-
-bool DataFlowPage::find() {
-    filter_->setFocus();
-    filter_->selectAll();
-    return true;
 }
 
 void DataFlowPage::showEvent(QShowEvent* event) {
@@ -189,8 +162,7 @@ void DataFlowPage::apply(const Update& next) {
     QStringList notes = sources_->limitations() << next.layout.problem;
     if (next.limited)
         notes << DataFlow::tr("The graph is too large to show in full. Use the filter, or focus on a node.");
-    limitations_->setText(notes.join(u' ').trimmed());
-    limitations_->setVisible(!limitations_->text().isEmpty());
+    setOptionalText(limitations_, notes.join(u' ').trimmed());
     splitter_->setVisible(!nodes.empty());
     empty_->setVisible(nodes.empty());
     if (nodes.empty()) showEmptyState();

@@ -2,21 +2,15 @@
 // The Data flow page. Its path is empty, or the ID and name of the node to focus on. The graph is built,
 // filtered and laid out on a pool thread, one update at a time. UI thread.
 
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
 
-#include <QTimer>
 #include <stop_token>
 
 class QCheckBox;
-class QLabel;
-class QLineEdit;
-class QMenu;
-class QPushButton;
-class QSplitter;
 
 namespace ui {
 
-class EmptyState;
 class FlowDetail;
 class FlowSources;
 class FlowView;
@@ -31,7 +25,6 @@ public:
 
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList& path) const override { return path.mid(1, 1); }
-    bool find() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -40,7 +33,6 @@ private:
     struct Update;
 
     void buildHeader();
-    QPushButton* buildAddButton();
     QWidget* buildCanvas();
     void refresh();
     void refilter();
@@ -53,7 +45,6 @@ private:
     bool isFiltered() const;
 
     ClusterContext& cluster_;
-    QMenu* addMenu_ = nullptr;
     FlowSources* sources_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QCheckBox* problemsOnly_ = nullptr;

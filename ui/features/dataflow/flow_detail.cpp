@@ -1,11 +1,5 @@
 #include "ui/features/dataflow/flow_detail.h"
 
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/table_card.h"
-
 namespace ui {
 
 using namespace Qt::StringLiterals;
@@ -32,15 +26,8 @@ Line flowEdgeLine(const FlowNode& neighbor, const FlowEdge& edge, bool upstream)
 } // namespace
 
 FlowDetail::FlowDetail(QWidget* parent)
-    : Card(parent), name_(new ElidedLabel(Qt::ElideMiddle, this)),
-      status_(new ElidedLabel(Qt::ElideRight, this)), problem_(new QLabel(this)),
-      statement_(new ElidedLabel(Qt::ElideRight, this)) {
-    for (QLabel* label : {name_, status_, problem_, statement_}) label->setTextFormat(Qt::PlainText);
-    style::styleLabel(name_, style::Text::title);
-    style::styleLabel(status_, style::Text::body, style::Tone::muted);
-    style::styleLabel(problem_, style::Text::strong);
-    style::styleLabel(statement_, style::Text::mono, style::Tone::muted);
-    problem_->setWordWrap(true);
+    : DetailPane(parent), problem_(makeNote({}, this, style::Text::strong, style::Tone::normal)),
+      statement_(makeSummary(this, style::Text::mono)) {
     edges_ = new TableCard(u"flowEdges"_s, DataFlow::tr("Connected nodes"),
                            {{DataFlow::tr("Direction")},
                             {DataFlow::tr("Name")},
@@ -48,10 +35,9 @@ FlowDetail::FlowDetail(QWidget* parent)
                             {DataFlow::tr("Throughput"), true},
                             {DataFlow::tr("Lag"), true},
                             {DataFlow::tr("Errors")}},
-                           {110, -130, 115, 115, 90, -200}, this);
+                           this);
     edges_->empty().setCompact();
     edges_->empty().set(u"flow"_s, DataFlow::tr("No traffic in this time window"), {}, {});
-    body()->addLayout(lineOf({name_, status_}, {}));
     body()->addWidget(statement_);
     body()->addWidget(problem_);
     body()->addWidget(edges_, 1);
@@ -60,13 +46,14 @@ FlowDetail::FlowDetail(QWidget* parent)
 }
 
 void FlowDetail::setNode(const FlowGraph& graph, const FlowNode& node) {
-    setAccessibleName(node.name);
-    name_->setText(node.name);
-    status_->setText(joinFacts({node.caption, node.status}));
-    problem_->setText(node.problem);
-    problem_->setVisible(!node.problem.isEmpty());
-    statement_->setText(node.statement);
-    statement_->setVisible(!node.statement.isEmpty());
+    const bool failed = node.health == FlowHealth::failed;
+    setHeading(node.name, joinFacts({node.caption, node.status}));
+    setStatus(failed                               ? DataFlow::tr("Failed")
+              : node.health == FlowHealth::warning ? DataFlow::tr("Warning")
+                                                   : QString(),
+              failed ? style::colors().bad : style::colors().warning);
+    setOptionalText(problem_, node.problem);
+    setOptionalText(statement_, node.statement);
     std::vector<Line> lines;
     for (const bool upstream : {true, false})
         for (const auto& [key, edge] : graph.edges)

@@ -1,14 +1,12 @@
 #pragma once
 // The details of a node of the data flow graph: its problem, and a table of its edges. UI thread.
 
-#include "ui/core/widgets/card.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/dataflow/flow_graph.h"
 
 namespace ui {
 
-class TableCard;
-
-class FlowDetail : public Card {
+class FlowDetail : public DetailPane {
     Q_OBJECT
 public:
     explicit FlowDetail(QWidget* parent);
@@ -19,7 +17,7 @@ signals:
     void neighborActivated(const QString& id);
 
 private:
-    QLabel *name_, *status_, *problem_, *statement_;
+    QLabel *problem_, *statement_;
     TableCard* edges_;
 };
 

@@ -9,6 +9,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/card.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/painting.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
@@ -163,12 +164,8 @@ ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
     row->setContentsMargins(16, 6, 10, 6);
     auto* column = new QVBoxLayout;
     column->setSpacing(2);
-    title_ = new QLabel(this);
-    title_->setWordWrap(true);
-    style::styleLabel(title_, style::Text::strong);
-    detail_ = new QLabel(this);
-    detail_->setWordWrap(true);
-    style::styleLabel(detail_, style::Text::caption, style::Tone::muted);
+    title_ = makeNote({}, this, style::Text::strong, style::Tone::normal);
+    detail_ = makeNote({}, this, style::Text::caption);
     column->addWidget(title_);
     column->addWidget(detail_);
     linkColumn_ = new QVBoxLayout;
@@ -183,8 +180,7 @@ ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
 void ProblemCard::set(api::Severity severity, const ProblemText& text) {
     severity_ = severity;
     if (title_->text() != text.title) title_->setText(text.title);
-    if (detail_->text() != text.detail) detail_->setText(text.detail);
-    detail_->setVisible(!text.detail.isEmpty());
+    setOptionalText(detail_, text.detail);
     while (links_.size() > text.links.size()) {
         delete links_.back();
         links_.pop_back();
@@ -224,8 +220,7 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     content->setProperty("ground", u"none"_s);
     problemsLayout_ = new QVBoxLayout;
     problemsLayout_->setSpacing(8);
-    faultsTitle_ = new QLabel(tr("Injected faults"), content);
-    style::styleLabel(faultsTitle_, style::Text::strong);
+    faultsTitle_ = makeLabel(tr("Injected faults"), content, style::Text::strong);
     undoAllButton_ = new QPushButton(tr("Undo all"), content);
     undoAllButton_->setObjectName(u"undoAll"_s);
     style::setKind(undoAllButton_, "link"_L1);
@@ -253,16 +248,9 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     columns_->setSpacing(12);
     columns_->addLayout(problems, 2);
     columns_->addLayout(injected);
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
+    QScrollArea* scroll = makeScrollArea(content, this);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    for (QWidget* ground : {content, scroll->viewport()}) ground->setAutoFillBackground(false);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->addWidget(scroll);
+    beginColumn(this)->addWidget(scroll);
 
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);

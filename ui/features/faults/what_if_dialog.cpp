@@ -109,7 +109,7 @@ QWidget* WhatIfDialog::buildTables() {
     tabs_->setDocumentMode(true);
     table_ = new DataTable(QString(), tabs_);
     table_->setAccessibleName(tr("Predicted partition outcomes"));
-    table_->setUp(&model_, {-150, 170, 260}, false);
+    table_->setUp(&model_, false);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         const auto& key = model_.row(index.row()).key;
         cluster_.go(u"partitions"_s,
@@ -118,7 +118,7 @@ QWidget* WhatIfDialog::buildTables() {
     });
     auto* groups = new DataTable(QString(), tabs_);
     groups->setAccessibleName(tr("Affected consumer groups"));
-    groups->setUp(&groups_, {130, 140, -300}, false);
+    groups->setUp(&groups_, false);
     connect(groups, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         cluster_.go(u"group"_s, {index.data(LinesModel::keyRole).toString()});
         accept();

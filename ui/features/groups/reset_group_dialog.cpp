@@ -4,12 +4,9 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/time_edit.h"
 #include "ui/features/groups/group_page_text.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <map>
 
@@ -52,11 +49,10 @@ void ResetGroupDialog::buildTable() {
     auto* table = new DataTable(QString(), this);
     table->setAccessibleName(tr("Before and after"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    table->setUp(&checked_, {-160, 80, 90, 90, 100}, false);
+    table->setUp(&checked_, false);
     table->setMinimumSize(560, 180);
     checked_.toggleOnSpace(*table);
-    countLabel_ = new QLabel(this);
-    style::setTone(countLabel_, style::Tone::muted);
+    countLabel_ = makeLabel({}, this, style::Text::body, style::Tone::muted);
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);

@@ -1,5 +1,6 @@
 #include "ui/features/migration/change_table.h"
 
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QBoxLayout>
@@ -22,8 +23,7 @@ ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mo
     detail_ = makePlainLabel("changeDetail", style::Tone::muted, this);
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     detail_->hide();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(this, 6);
     column->addWidget(card_, 1);
     column->addWidget(detail_);
     connect(card_, &TableCard::selectionChanged, this, &ChangeTable::showSelected);

@@ -5,8 +5,8 @@
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 
-#include <QInputDialog>
 #include "ui/core/panes/dialog_frame.h"
+#include <QInputDialog>
 #include <algorithm>
 
 namespace ui {
@@ -17,9 +17,7 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
     : QWidget(parent), cluster_(cluster), topic_(std::move(topic)), model_(cluster.bridge(), topic_),
       filter_(model_) {
     note_ = makeNote({}, this, style::Text::caption);
-    add_ = new QPushButton(tr("Add partitions…"), this);
-    add_->setObjectName(QStringLiteral("addPartitions"));
-    connect(add_, &QPushButton::clicked, this, &PartitionsTab::addPartitions);
+    add_ = makeButton(tr("Add partitions…"), "addPartitions", this, [this] { addPartitions(); });
     QHBoxLayout* bar = lineOf({note_}, {add_});
     bar->setStretch(0, 1);
 

@@ -3,9 +3,6 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/replica_chips.h"
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partitions_model.h"
@@ -142,12 +139,11 @@ QWidget* ReassignDialog::buildPlan() {
     style::styleLabel(brokerLoadLabel_, style::Text::caption, style::Tone::muted);
     auto* table = new DataTable(QString(), page);
     table->setAccessibleName(tr("Replicas before and after"));
-    table->setUp(&model_, {-130, 220, 220, 90}, false);
+    table->setUp(&model_, false);
     auto* chips = new ReplicaDelegate(table);
     table->setItemDelegateForColumn(MovesModel::before, chips);
     table->setItemDelegateForColumn(MovesModel::after, chips);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* column = beginColumn(page, 6);
     column->addWidget(summary_);
     column->addWidget(brokerLoadLabel_);
     column->addWidget(table, 1);

@@ -4,13 +4,10 @@
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/table_card.h"
 #include "ui/features/components/log_view.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
-#include <QTabWidget>
 
 namespace ui {
 
@@ -55,8 +52,7 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
     showStatus(qt(batch.error), style::Tone::bad);
     body().addWidget(tabs_ = new QTabWidget(this), 1);
     records_ = new TableCard(u"batchRecords"_s, tr("Records"),
-                             {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}},
-                             {120, 80, 120, -200}, this);
+                             {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}}, this);
     tabs_->addTab(records_, tr("Records"));
     tabs_->addTab(eventView_ = new LogTextView(tr("Event"), this), tr("Event"));
     tabs_->addTab(response_ = new LogTextView(tr("Response"), this), tr("Response"));

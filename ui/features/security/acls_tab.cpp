@@ -96,6 +96,11 @@ void AclsTab::buildMatrix() {
     auto* table = new DataTable({}, card);
     card->body()->setContentsMargins(1, 4, 1, 4);
     card->body()->addWidget(table);
+    truncationNote_ =
+        makeNote(tr("The matrix omits some principals or resources. Use the filter or the List view."), card,
+                 style::Text::caption, style::Tone::warning);
+    truncationNote_->setIndent(8);
+    card->body()->addWidget(truncationNote_);
     table->setAccessibleName(tr("Permission matrix"));
     table->setSelectionBehavior(QAbstractItemView::SelectItems);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -140,6 +145,7 @@ void AclsTab::show(std::vector<api::Acl> acls) {
 
 void AclsTab::showMatrix() {
     matrix_->setRules(acls_, filterEdit_->text().trimmed());
+    truncationNote_->setVisible(matrix_->isTruncated());
     if (matrix_->queries().empty()) return;
     const int number = ++requestSequence_;
     cluster_.bridge().submit(api::CheckAccess{matrix_->queries()}, this,

@@ -41,6 +41,7 @@ private:
     ClusterContext& cluster_;
     SecurityList* list_;
     QLabel* noAclWarning_ = nullptr; ///< Warns that the cluster resource has no ACL.
+    QLabel* truncationNote_ = nullptr;
     std::vector<api::Acl> acls_;
     AccessMatrix* matrix_;
     QTableView* matrixView_ = nullptr;

@@ -1,17 +1,12 @@
 #include "ui/features/sql/sql_chart.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QBarCategoryAxis>
 #include <QBarSeries>
 #include <QBarSet>
 #include <QChartView>
-#include <QDateTime>
 #include <QDateTimeAxis>
 #include <QGraphicsLayout>
 #include <QLineSeries>

@@ -1,8 +1,6 @@
 #include "ui/features/sql/sql_diagnostics_view.h"
 
-#include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
-#include "ui/features/connectors/tab_parts.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <algorithm>

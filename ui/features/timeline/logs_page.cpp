@@ -7,14 +7,8 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/pane_registry.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/components/log_view.h"
-
-#include <QDateTime>
-#include <QMenu>
 
 namespace ui {
 
@@ -68,7 +62,9 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
 void LogsPage::addClusterButtons(QBoxLayout& row) {
     QPushButton* jump =
         makeButton(tr("Show in the timeline"), "showInTimeline", this, [this] { showInTimeline(); });
-    levels_ = makeButton(tr("Levels…"), "logLevels", this, [this] { withSettings(&LogsPage::showLevels); });
+    // The menu opens once the levels have arrived.
+    levels_ = new MenuButton(tr("Levels"), "logLevels", this,
+                             [this](QMenu&) { withSettings(&LogsPage::showLevels); });
     levels_->setToolTip(tr("Set the log level of each category"));
     QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
                                        [this] { withSettings(&LogsPage::promptLogFolder); });

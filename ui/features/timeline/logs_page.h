@@ -5,8 +5,6 @@
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/table_card.h"
 
 class QCheckBox;
 

@@ -2,28 +2,16 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/card.h"
 #include "ui/core/widgets/cell_delegate.h"
-#include "ui/core/widgets/data_table.h"
-#include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/canvas/az_canvas.h"
 #include "ui/features/timeline/timeline_axis.h"
 
-#include <QDateTime>
 #include <QHeaderView>
-#include <QLineEdit>
 #include <QPainter>
-#include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
-#include <QSplitter>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -102,9 +90,7 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
 
 TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), model_(cluster.bridge()), filter_(model_) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    QVBoxLayout* column = beginColumn(this, 4);
     column->addLayout(buildHead());
     buildAxisCard();
     column->addWidget(axisCard_);

@@ -32,7 +32,6 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Transaction> transactions_;
-    QSortFilterProxyModel sortedPartitions_;
     QLabel* summary_ = nullptr;
     QCheckBox* onlyOpen_ = nullptr;
     QPushButton* abort_ = nullptr;

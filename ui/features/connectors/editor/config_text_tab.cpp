@@ -1,9 +1,7 @@
 #include "ui/features/connectors/editor/config_text_tab.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QScopedValueRollback>

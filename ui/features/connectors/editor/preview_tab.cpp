@@ -3,10 +3,8 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
 #include <algorithm>
@@ -59,9 +57,9 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
     QVBoxLayout* column = beginTab(
         this,
         lineOf({topic_, makeDialogButton(tr("Refresh"), "refreshPreview", this, [this] { run(); })}, {}));
-    table_ = new TableCard(u"connectorPreview"_s, tr("Preview"),
-                           {{tr("Partition"), true}, {tr("Offset"), true}, {tr("Topic")}, {tr("Result")}},
-                           {80, 90, 140, -200}, this);
+    table_ =
+        new TableCard(u"connectorPreview"_s, tr("Preview"),
+                      {{tr("Partition"), true}, {tr("Offset"), true}, {tr("Topic")}, {tr("Result")}}, this);
     column->addWidget(table_, 1);
     column->addWidget(
         stages_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Stages of the record"), this), 1);

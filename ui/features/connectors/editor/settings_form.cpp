@@ -1,12 +1,8 @@
 #include "ui/features/connectors/editor/settings_form.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
 #include "ui/features/connectors/connector_config.h"
-#include "ui/features/connectors/tab_parts.h"
 
-#include <QTimer>
 #include <algorithm>
 #include <set>
 
@@ -15,7 +11,7 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 SettingsForm::SettingsForm(ConnectorDraft& draft, QWidget* parent) : QWidget(parent), draft_(draft) {
-    search_ = makeFilterLine(tr("Search settings"), tr("Search settings"), this);
+    search_ = new FilterEdit(tr("Search settings"), this);
     search_->setObjectName(u"settingSearch"_s);
     addKey_ = makeLinkButton(tr("Add as a key"), "addSetting", this, [this] {
         const QString key = search_->text().trimmed();
@@ -29,7 +25,7 @@ SettingsForm::SettingsForm(ConnectorDraft& draft, QWidget* parent) : QWidget(par
     scroll_ = new QScrollArea(this);
     fields_ = beginScrolling(scroll_);
     fields_->addStretch();
-    beginTab(this, lineOf({search_, addKey_}, {showAll_}))->addWidget(scroll_, 1);
+    beginTab(this, filterBar(search_, {addKey_}, {showAll_}))->addWidget(scroll_, 1);
     connect(search_, &QLineEdit::textChanged, this, &SettingsForm::refresh);
     connect(showAll_, &QCheckBox::toggled, this, &SettingsForm::refresh);
     connect(&draft, &ConnectorDraft::changed, this, &SettingsForm::refresh);

@@ -1,15 +1,9 @@
 #include "ui/features/connectors/editor/transforms_tab.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_text.h"
-#include "ui/features/connectors/tab_parts.h"
 #include "ui/features/migration/dialog_parts.h"
 
-#include <QMenu>
 #include <algorithm>
 
 namespace ui {
@@ -17,7 +11,8 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 TransformsTab::TransformsTab(ConnectorDraft& draft, QWidget* parent) : QWidget(parent), draft_(draft) {
-    add_ = makeDialogButton(tr("Add transform"), "addTransform", this, [this] { showClasses(); });
+    add_ =
+        new MenuButton(tr("Add transform"), "addTransform", this, [this](QMenu& menu) { fillAddMenu(menu); });
     moveUp_ =
         makeDialogButton(tr("Move up"), "moveTransformUp", this, [this] { changeSelected(moveTransformUp); });
     remove_ =
@@ -52,11 +47,10 @@ void TransformsTab::changeSelected(void (*change)(api::ConnectProperties&, const
     draft_.validate();
 }
 
-void TransformsTab::showClasses() {
-    auto* menu = new QMenu(add_);
+void TransformsTab::fillAddMenu(QMenu& menu) {
     for (const api::ConnectPlugin& plugin : draft_.plugins()) {
         if (plugin.type != api::ConnectPlugin::Type::transformation) continue;
-        menu->addAction(simpleClassName(plugin.class_name), this, [this, plugin] {
+        menu.addAction(simpleClassName(plugin.class_name), this, [this, plugin] {
             api::ConnectProperties config = draft_.config();
             const QString alias = addTransform(config, plugin.class_name);
             draft_.setConfig(std::move(config));
@@ -64,9 +58,8 @@ void TransformsTab::showClasses() {
             list_->setCurrentRow(static_cast<int>(aliases_.indexOf(alias)));
         });
     }
-    if (menu->isEmpty())
-        menu->addAction(tr("The workers list no transforms. Use the Text tab."))->setEnabled(false);
-    popUp(menu, add_->mapToGlobal(add_->rect().bottomLeft()));
+    if (menu.isEmpty())
+        menu.addAction(tr("The workers list no transforms. Use the Text tab."))->setEnabled(false);
 }
 
 void TransformsTab::refresh() {

@@ -1,6 +1,7 @@
 #pragma once
 // Edits a connector's chain of single message transforms (KIP-66). UI thread.
 
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/connectors/editor/connector_draft.h"
 #include "ui/features/connectors/editor/settings_form.h"
 
@@ -16,7 +17,7 @@ public:
 private:
     QString selected() const;
     void changeSelected(void (*change)(api::ConnectProperties&, const QString&));
-    void showClasses();
+    void fillAddMenu(QMenu& menu);
     void refresh();
 
     ConnectorDraft& draft_;
