@@ -9,6 +9,7 @@
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/records/send_many_dialog.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -32,6 +33,29 @@ class RecordsSchemasTest : public QObject {
         page.schemas = {std::make_shared<serde::ResolvedSchema>(
             serde::SchemaLookup{7, status, {}, "orders-value", 2, source})};
         context.answer(id, page);
+    }
+
+    const api::SchemaResponse found{{.id = 7}, source};
+    const api::Failed absent{base::Error(base::ErrorCategory::not_found, "No such subject.")};
+    const api::Failed outage{base::Error(base::ErrorCategory::network, "Connection refused.")};
+
+    static void addRegistry(rig::Context& context) {
+        api::ClusterRow row = context.cluster->bridge().cluster();
+        row.features.edit<api::SchemaRegistryRow>().kind = api::SchemaRegistryRow::Kind::confluent;
+        row.capabilities.local_cluster = false;
+        context.session->next.cluster = row;
+        context.drain();
+    }
+    /// Answers the pending lookups. Only "orders-value" gets `response`; the other subjects are absent.
+    void answerLookups(rig::Context& context, const api::ResponseBody& response) const {
+        for (const auto& [id, lookup] : context.sent<api::GetSchema>())
+            context.answer(id, lookup.subject == "orders-value" ? response : api::ResponseBody(absent));
+    }
+    static QString labelsOf(const QWidget& widget) {
+        QString words;
+        for (const QLabel* label : widget.findChildren<QLabel*>())
+            if (label->isVisible()) words += label->text() + u'\n';
+        return words;
     }
 
 private slots:
@@ -76,49 +100,112 @@ private slots:
     void the_format_follows_the_subject_unless_the_user_chose_one() {
         using Form = ui::PayloadEdit::Form;
         rig::Context context;
-        api::ClusterRow row = context.cluster->bridge().cluster();
-        row.features.edit<api::SchemaRegistryRow>().kind = api::SchemaRegistryRow::Kind::confluent;
-        row.capabilities.local_cluster = false;
-        context.session->next.cluster = row;
-        context.drain();
-        ui::PayloadEdit edit(context.cluster->bridge(), u"Value"_s, 2);
-        const api::SchemaResponse found{{.id = 7}, source};
-        const api::Failed absent(base::Error(base::ErrorCategory::not_found, "No such subject."));
-        const auto formFor = [&](const QString& subject, const auto& response) {
-            edit.setSubject(subject);
+        addRegistry(context);
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+        const auto formFor = [&](const char* topic, const auto& response) {
+            edit.setTopic(rig::topic(topic));
             context.answer(context.sent<api::GetSchema>().back().first, response);
             return edit.form();
         };
-        edit.setSubject(u"orders-value"_s);
+        edit.setTopic(rig::topic("orders"));
         QVERIFY(!edit.isValid()); // Nothing is sent before the format is known.
-        QCOMPARE(formFor(u"orders-value"_s, found), Form::schema);
-        QCOMPARE(formFor(u"plain-value"_s, absent), Form::text);
-        QCOMPARE(formFor(u"orders-value"_s, found), Form::schema);
+        QCOMPARE(formFor("orders", found), Form::schema);
+        QCOMPARE(formFor("plain", absent), Form::text);
+        QCOMPARE(formFor("orders", found), Form::schema);
         edit.setForm(Form::text);
-        QCOMPARE(formFor(u"payments-value"_s, found), Form::schema);
-        QCOMPARE(formFor(u"orders-value"_s, found), Form::text);
+        QCOMPARE(formFor("payments", found), Form::schema);
+        QCOMPARE(formFor("orders", found), Form::text);
         edit.setForm(Form::null);
-        QCOMPARE(formFor(u"payments-value"_s, found), Form::null);
+        QCOMPARE(formFor("payments", found), Form::null);
         edit.field()->insertPlainText(u"{"_s);
         QCOMPARE(edit.form(), Form::schema);
 
         edit.schemaPicker().choose({u"com.example.Payment"_s, 2});
-        formFor(u"other-value"_s,
-                api::Failed(base::Error(base::ErrorCategory::network, "Connection refused.")));
+        formFor("other", outage);
         QVERIFY(edit.schemaProblem().endsWith(u"Connection refused."));
         edit.setPayload(std::vector<base::Byte>{'x'}); // A resent record keeps its bytes in any topic.
         QVERIFY(edit.isValid());
-        QCOMPARE(formFor(u"payments-value"_s, found), Form::text);
+        QCOMPARE(formFor("payments", found), Form::text);
         QCOMPARE(edit.schemaPicker().choice().version, 2);
 
-        formFor(u"plain-value"_s, absent); // An external registry is asked again.
+        formFor("plain", absent); // An external registry is asked again.
         edit.show();
         const auto lookups = context.sent<api::GetSchema>().size();
         QTRY_VERIFY_WITH_TIMEOUT(context.sent<api::GetSchema>().size() > lookups, 30'000);
     }
+    void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
+        using Form = ui::PayloadEdit::Form;
+        api::TopicRow topic = rig::topic("orders");
+        // Each call has a cluster and an editor of its own, as after a restart.
+        const auto formAfterRestart = [&](const api::ResponseBody& lookup, bool choosesText = false) {
+            rig::Context context;
+            addRegistry(context);
+            ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+            edit.setTopic(topic);
+            answerLookups(context, lookup);
+            if (choosesText) {
+                edit.setForm(Form::hex);
+                edit.setForm(Form::text);
+            }
+            return edit.form() == Form::text && !edit.isValid() ? std::nullopt : std::optional(edit.form());
+        };
+        QCOMPARE(formAfterRestart(absent, true), Form::text);
+        QCOMPARE(formAfterRestart(found), Form::schema); // The subject appeared after the choice.
+        QCOMPARE(formAfterRestart(found, true), Form::text);
+        QCOMPARE(formAfterRestart(found), Form::text);
+        topic.id.bytes[0] = 1;
+        QCOMPARE(formAfterRestart(found), Form::schema);
+        QCOMPARE(formAfterRestart(outage, true), Form::text);
+        QVERIFY(!formAfterRestart(outage));
+    }
+    void a_file_is_encoded_with_the_subject_up_to_its_first_invalid_record() {
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        file.write("{\"n\":5}\n{\"n\":\"five\"}\n{\"n\":6}\n");
+        file.flush();
+        rig::Context context;
+        addRegistry(context);
+        ui::SendManyDialog dialog(*context.cluster, u"orders"_s, file.fileName());
+        dialog.show();
+        QVERIFY(!dialog.submitButton()->isEnabled()); // Nothing is sent before the format is known.
+        answerLookups(context, found);
+        QTRY_VERIFY(dialog.submitButton()->isEnabled());
+        dialog.submit();
+        const auto [id, sent] = context.sent<api::ProduceRecords>().at(0);
+        QCOMPARE(sent.records.size(), 1U);
+        QCOMPARE(base::as_text(sent.records[0].value.value()), framed);
+        context.answer(id, api::ProduceResponse{.done = 1});
+        QVERIFY2(labelsOf(dialog).contains(u"The value of record 2 does not match the schema: $.n"_s),
+                 qPrintable(labelsOf(dialog)));
+    }
+    void sending_many_without_the_schema_needs_a_choice_data() {
+        QTest::addColumn<bool>("isRegistryDown");
+        QTest::newRow("the records do not match") << false;
+        QTest::newRow("the registry is down") << true;
+    }
+    void sending_many_without_the_schema_needs_a_choice() {
+        QFETCH(const bool, isRegistryDown);
+        rig::Context context;
+        addRegistry(context);
+        ui::SendManyDialog dialog(
+            *context.cluster, u"orders"_s,
+            std::vector{rig::record(0, 1, "k", "plain"), rig::record(0, 2, "k", framed)});
+        dialog.show();
+        answerLookups(context, isRegistryDown ? api::ResponseBody(outage) : api::ResponseBody(found));
+        QTRY_VERIFY(
+            labelsOf(dialog).contains(isRegistryDown ? u"Connection refused"_s : u"does not match"_s));
+        dialog.submit();
+        QVERIFY(context.sent<api::ProduceRecords>().empty());
+        auto* without = dialog.findChild<QCheckBox*>(u"withoutSchema"_s);
+        QVERIFY(without->isVisible());
+        without->click();
+        dialog.submit();
+        QCOMPARE(base::as_text(*context.sent<api::ProduceRecords>().at(0).second.records.at(0).value),
+                 "plain");
+    }
     void the_editor_validates_at_the_field_and_encodes() {
         rig::Context context;
-        ui::PayloadEdit edit(context.cluster->bridge(), u"Value"_s, 3);
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
         edit.restore({ui::PayloadEdit::Form::schema, u"{\"n\":true}"_s, {u"orders-value"_s}});
         edit.show();
         QVERIFY(!edit.isValid());

@@ -406,7 +406,7 @@ private slots:
     }
     void null_can_be_selected_and_differs_from_an_empty_value() {
         rig::Context context;
-        ui::PayloadEdit edit(context.cluster->bridge(), QStringLiteral("Value"), 3);
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
         QVERIFY(edit.payload().has_value());
         QVERIFY(edit.payload()->empty());
         edit.field()->setPlainText(QStringLiteral("kept"));

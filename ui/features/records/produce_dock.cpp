@@ -196,13 +196,13 @@ QLayout* ProduceDock::buildProducerSettings() {
 }
 
 QLayout* ProduceDock::buildFields() {
-    key_ = new PayloadEdit(cluster_.bridge(), tr("Key"), 1, this);
+    key_ = new PayloadEdit(cluster_.bridge(), serde::RecordPart::key, this);
     key_->setForm(PayloadEdit::Form::null);
     connect(key_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     destination_ = new QLabel(this);
     style::styleLabel(destination_, style::Text::caption, style::Tone::accent);
     destination_->setWordWrap(true);
-    value_ = new PayloadEdit(cluster_.bridge(), tr("Value"), 2, this);
+    value_ = new PayloadEdit(cluster_.bridge(), serde::RecordPart::value, this);
     connect(value_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     headers_ = new PairTable(tr("Headers"), tr("Name"), true, this);
     headers_->setToolTip(tr("A value that begins with 0x is bytes in hex"));
@@ -341,10 +341,9 @@ int ProduceDock::partitionCount() const {
 
 void ProduceDock::fillPartitions() {
     const int count = partitionCount();
-    if (count > 0) {
-        key_->setSubject(topic() + u"-key"_s);
-        value_->setSubject(topic() + u"-value"_s);
-    }
+    if (count > 0)
+        for (PayloadEdit* edit : {key_, value_})
+            edit->setTopic(cluster_.bridge().topics().at({topic().toStdString()}));
     if (partition_->count() == count + 1) return;
     const QSignalBlocker quiet(partition_);
     const int chosen = partition_->currentIndex();

@@ -1,228 +1,192 @@
 #include "ui/features/records/send_many_dialog.h"
 
+#include "api/commands/schema_conversions.h"
+#include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/record_text.h"
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/features/schemas/schema_text.h"
 
-#include <QCheckBox>
-#include <QComboBox>
-#include <QDialogButtonBox>
 #include <QFileInfo>
-#include <QFormLayout>
-#include <QLabel>
-#include <QLineEdit>
 #include <QProgressBar>
-#include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-using serde::RecordFile;
-
-class FileRecordSource : public RecordSource {
-public:
-    FileRecordSource(const std::string& path, RecordFile::Kind kind, const std::string& key)
-        : file_(path, kind, key) {}
-
-    QString next(std::vector<api::ProduceRecord>& into) override {
-        constexpr std::size_t chunkSize = 500, enough = 1 << 20;
-        for (std::size_t size = 0; into.size() < chunkSize && size < enough;) {
-            auto read = file_.next();
-            if (!read) return qt(read.error().detail);
-            if (!*read) return {};
-            api::ProduceRecord& record = into.emplace_back();
-            record.key = std::move((*read)->key);
-            record.value = std::move((*read)->value);
-            record.partition = (*read)->partition;
-            record.timestamp_ms = (*read)->timestamp_ms;
-            for (auto& [name, value] : (*read)->headers)
-                record.headers.push_back({std::move(name), std::move(value)});
-            size += record.value ? record.value->size() : 0;
-        }
-        return {};
-    }
-    double progress() const override {
-        return static_cast<double>(file_.position()) /
-               static_cast<double>(std::max<std::int64_t>(1, file_.size()));
-    }
-
-private:
-    RecordFile file_;
-};
-
-} // namespace
-
 SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, std::vector<api::Record> again,
                                QWidget* parent)
-    : QDialog(parent), cluster_(cluster), recordsToResend_(std::move(again)) {
-    const auto count = static_cast<qint64>(recordsToResend_.size());
-    build(tr("Send %1 records again").arg(format::number(count)),
-          tr("Keys, values, headers and the original order are kept."), topic, false);
+    : DialogFrame(tr("Send %1 records again").arg(format::number(std::ssize(again))),
+                  tr("Keys, values, headers and the original order are kept."), parent),
+      cluster_(cluster), recordsToResend_(std::move(again)) {
+    if (!recordsToResend_.empty()) firstRecord_ = toProduceRecord(recordsToResend_.front(), {});
+    build(topic);
 }
 
 SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, const QString& path,
                                QWidget* parent)
-    : QDialog(parent), cluster_(cluster) {
-    build(tr("Produce from a file"), tr("Each line or row becomes a record, in the order of the file."),
-          topic, true);
+    : DialogFrame(tr("Produce from a file"),
+                  tr("Each line or row becomes a record, in the order of the file."), parent),
+      cluster_(cluster) {
+    path_ = form().addPath(tr("File"), FormLayout::Path::file, {},
+                           {tr("Records (*.jsonl *.ndjson *.json *.csv *.txt *.log)"), tr("All files (*)")});
+    fileFormat_ = form().addChoice(
+        tr("File format"),
+        Choice::numbered({tr("Text: one value per line"), tr("JSON lines: records as exported, or values"),
+                          tr("CSV with a header row")}));
+    key_ = form().addLine(tr("Key"), {}, tr("from the file, or a field such as $.id"));
+    preview_ = form().add(tr("First record"), makeNote({}, this, style::Text::mono));
+    build(topic);
+    connect(path_, &QLineEdit::textChanged, this, [this](const QString& text) {
+        fileFormat_->choose(static_cast<int>(serde::RecordFile::kind_of(expandUserPath(text).toStdString())));
+        preview();
+    });
+    connect(fileFormat_, &Choice::changed, this, &SendManyDialog::preview);
+    connect(key_, &QLineEdit::textChanged, this, &SendManyDialog::preview);
     path_->setText(path);
-    onFileSelected();
 }
 
-void SendManyDialog::build(const QString& title, const QString& what, const QString& topic, bool ofFile) {
-    setWindowTitle(title);
-    QVBoxLayout* column = beginDialog(this, title, what);
-    auto* form = new QFormLayout;
-    if (ofFile) buildFile(form);
-    topic_ = new QComboBox(this);
+void SendManyDialog::build(const QString& topic) {
+    Choice::Items topics;
     for (const auto& [key, row] : cluster_.bridge().topics())
-        if (!row.internal) topic_->addItem(qt(key.name));
-    topic_->setCurrentText(topic);
-    topic_->setAccessibleName(tr("Topic"));
-    form->addRow(tr("To topic"), topic_);
-    column->addLayout(form);
-    keepPartitions_ = new QCheckBox(tr("Keep partitions"), this);
+        if (!row.internal) topics.emplaceBack(qt(key.name), qt(key.name));
+    topic_ = form().addChoice(tr("To topic"), topics, topic);
+    withoutSchema_ = withName(form().addCheck(tr("Send without the schema")), "withoutSchema");
+    keepPartitions_ = form().addCheck(tr("Keep partitions"));
     keepPartitions_->setToolTip(tr("If unchecked, the key determines the partition"));
-    keepTimestamps_ = new QCheckBox(tr("Keep timestamps"), this);
+    keepTimestamps_ = form().addCheck(tr("Keep timestamps"));
     keepTimestamps_->setToolTip(tr("If unchecked, records get the current time"));
-    column->addWidget(keepPartitions_);
-    column->addWidget(keepTimestamps_);
     progress_ = new QProgressBar(this);
     progress_->setRange(0, 1000);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Records sent"));
-    result_ = new QLabel(this);
-    result_->setWordWrap(true);
-    style::styleLabel(result_, style::Text::body, style::Tone::muted);
-    column->addWidget(progress_);
-    column->addWidget(result_);
-    send_ = endDialog(this, tr("Send"), "primary"_L1, [this] { send(); });
-    connect(topic_, &QComboBox::currentIndexChanged, this, &SendManyDialog::refresh);
-    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SendManyDialog::refresh);
-    setMinimumWidth(fontMetrics().averageCharWidth() * 72);
-    refresh();
+    body().addWidget(progress_);
+    progress_->hide();
+    result_ = addText({});
+    setSubmit(tr("Send"), [this] { send(); });
+    addRule([this] { return isSending() ? QString() : problem(); });
+    for (PartSchema* part : {&keys_, &values_})
+        connect(&part->watch, &SubjectWatch::changed, this, [this, part] { loadEncoder(*part); });
+    const auto followTopic = [this] {
+        withoutSchema_->setChecked(false); // The choice was made for another topic.
+        for (PartSchema* part : {&keys_, &values_}) part->watch.setTopic(qt(topic_->text()));
+    };
+    connect(topic_, &Choice::changed, this, followTopic);
+    connect(withoutSchema_, &QCheckBox::toggled, this, &SendManyDialog::showSchemas);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DialogFrame::validate);
+    followTopic();
 }
 
-void SendManyDialog::buildFile(QFormLayout* form) {
-    path_ = new QLineEdit(this);
-    path_->setAccessibleName(tr("File"));
-    auto* choose = new QPushButton(tr("Choose…"), this);
-    connect(choose, &QPushButton::clicked, this, &SendManyDialog::chooseFile);
-    connect(path_, &QLineEdit::textChanged, this, &SendManyDialog::onFileSelected);
-    auto* file = new QHBoxLayout;
-    file->addWidget(path_, 1);
-    file->addWidget(choose);
-    fileFormat_ = new QComboBox(this);
-    fileFormat_->addItems({tr("Text: one value per line"), tr("JSON lines: records as exported, or values"),
-                           tr("CSV with a header row")});
-    fileFormat_->setAccessibleName(tr("File format"));
-    connect(fileFormat_, &QComboBox::currentIndexChanged, this, &SendManyDialog::preview);
-    key_ = new QLineEdit(this);
-    key_->setPlaceholderText(tr("from the file, or a field such as $.id"));
-    key_->setAccessibleName(tr("Key"));
-    connect(key_, &QLineEdit::textChanged, this, &SendManyDialog::preview);
-    preview_ = new QLabel(this);
-    preview_->setFont(style::font(style::Text::mono));
-    preview_->setWordWrap(true);
-    preview_->setMinimumHeight(preview_->fontMetrics().lineSpacing() * 3);
-    preview_->setAlignment(Qt::AlignTop);
-    form->addRow(tr("File"), file);
-    form->addRow(tr("Format"), fileFormat_);
-    form->addRow(tr("Key"), key_);
-    form->addRow(tr("First record"), preview_);
+void SendManyDialog::loadEncoder(PartSchema& part) {
+    part.encoder.reset();
+    showSchemas();
+    const api::SchemaResponse* found = part.watch.schema();
+    if (!found) return;
+    runInPool([schema = *found] { return api::to_encoder(schema); }, this,
+              [this, &part, asked = found->schema](base::Result<serde::Encoder> encoder) {
+                  const api::SchemaResponse* now = part.watch.schema();
+                  if (!now || now->schema.id != asked.id || now->schema.guid != asked.guid) return;
+                  part.encoder = std::move(encoder);
+                  validate();
+              });
 }
 
-void SendManyDialog::chooseFile() {
-    promptOpenPath(this, tr("Records to produce"),
-                   {tr("Records (*.jsonl *.ndjson *.json *.csv *.txt *.log)"), tr("All files (*)")},
-                   [this](const QString& path) { path_->setText(path); });
+void SendManyDialog::showSchemas() {
+    QStringList names;
+    bool failed = false;
+    for (const SubjectWatch* watch : {&keys_.watch, &values_.watch}) {
+        if (const api::SchemaResponse* found = watch->schema())
+            names << u"%1 v%2 (%3)"_s.arg(watch->subject(), QString::number(found->schema.version),
+                                          schemaTypeTitle(found->source.type));
+        failed = failed || (watch->state() == SubjectWatch::State::unknown && !watch->failure().isEmpty());
+    }
+    const bool raw = withoutSchema_->isChecked();
+    const QString hint = raw ? tr("Consumers that expect %1 may fail on these records.")
+                             : tr("JSON is encoded with %1. Data that has a schema ID is sent unchanged.");
+    form().setHint(withoutSchema_, names.isEmpty() ? QString() : hint.arg(names.join(u", "_s)), raw);
+    form().setFieldVisible(withoutSchema_, !names.isEmpty() || failed || raw);
+    validate();
 }
 
-void SendManyDialog::onFileSelected() {
-    if (!path_->text().isEmpty())
-        fileFormat_->setCurrentIndex(
-            static_cast<int>(RecordFile::kind_of(expandUserPath(path_->text()).toStdString())));
-    preview();
-}
-
-std::unique_ptr<RecordSource> SendManyDialog::source() const {
-    if (!path_) return makeResendSource(recordsToResend_);
-    return std::make_unique<FileRecordSource>(expandUserPath(path_->text()).toStdString(),
-                                              static_cast<RecordFile::Kind>(fileFormat_->currentIndex()),
-                                              key_->text().trimmed().toStdString());
+serde::RecordFile SendManyDialog::openFile() const {
+    return {expandUserPath(path_->text()).toStdString(),
+            static_cast<serde::RecordFile::Kind>(fileFormat_->number()),
+            key_->text().trimmed().toStdString()};
 }
 
 void SendManyDialog::preview() {
-    readable_ = false;
+    firstRecord_.reset();
+    if (job_ && job_->isFinished()) delete std::exchange(job_, nullptr); // It was of another file or format.
     QString text;
-    if (job_ && job_->isFinished()) { // The result belongs to another file or format.
-        delete std::exchange(job_, nullptr);
-        result_->clear();
-    }
-    if (!path_->text().isEmpty() && !QFileInfo(expandUserPath(path_->text())).isFile()) {
-        text = tr("There is no such file.");
+    if (QFileInfo(expandUserPath(path_->text())).isFile()) {
+        std::vector<api::ProduceRecord> first;
+        const QString error = makeFileSource(openFile())->next(first, 1);
+        const auto shown = [](const auto& part) { return part ? cellText(*part, 120) : tr("null"); };
+        if (!first.empty()) firstRecord_ = first.front();
+        text = firstRecord_      ? tr("key %1, value %2").arg(shown(first[0].key), shown(first[0].value))
+               : error.isEmpty() ? tr("The file is empty.")
+                                 : error;
     } else if (!path_->text().isEmpty()) {
-        RecordFile file(expandUserPath(path_->text()).toStdString(),
-                        static_cast<RecordFile::Kind>(fileFormat_->currentIndex()),
-                        key_->text().trimmed().toStdString());
-        const auto first = file.next();
-        const auto shown = [this](const serde::Payload& part) {
-            return part ? cellText(*part, 120) : tr("null");
-        };
-        readable_ = first && *first;
-        if (readable_)
-            text = tr("key %1, value %2").arg(shown((*first)->key), shown((*first)->value));
-        else
-            text = first ? tr("The file is empty.") : qt(first.error().detail);
+        text = tr("There is no such file.");
     }
     preview_->setText(text);
-    style::setTone(preview_, readable_ || text.isEmpty() ? style::Tone::normal : style::Tone::bad);
-    refresh();
+    style::setTone(preview_, firstRecord_ ? style::Tone::normal : style::Tone::bad);
+    showProgress();
+}
+
+Sending::Settings SendManyDialog::settings() const {
+    const auto encoderOf = [this](const PartSchema& part) {
+        const bool applies = !withoutSchema_->isChecked() && part.encoder && *part.encoder;
+        return applies ? std::optional(**part.encoder) : std::nullopt;
+    };
+    return {qt(topic_->text()), keepPartitions_->isChecked(), keepTimestamps_->isChecked(), encoderOf(keys_),
+            encoderOf(values_)};
 }
 
 QString SendManyDialog::problem() const {
     if (const QString reason = produceDisabledReason(cluster_); !reason.isEmpty()) return reason;
-    if (topic_->currentText().isEmpty()) return tr("There is no topic to send them to.");
+    if (topic_->text().empty()) return tr("There is no topic to send them to.");
     if (path_ && path_->text().isEmpty()) return tr("Choose a file first.");
-    return readable_ ? QString() : tr("No record can be read from this file.");
+    if (!firstRecord_) return tr("There is no record to send.");
+    return withoutSchema_->isChecked() ? QString() : schemaProblem();
+}
+
+QString SendManyDialog::schemaProblem() const {
+    for (const PartSchema* part : {&keys_, &values_}) {
+        const SubjectWatch& watch = part->watch;
+        if (watch.state() == SubjectWatch::State::absent) continue;
+        if (!watch.schema() && !watch.failure().isEmpty())
+            return tr("The registry failed: %1").arg(watch.failure());
+        if (!part->encoder) return tr("Loading the schema…");
+        if (!*part->encoder) return qt(part->encoder->error().detail);
+    }
+    api::ProduceRecord record = *firstRecord_;
+    return settings().prepare(record, 1);
 }
 
 void SendManyDialog::send() {
-    if (job_ && !job_->isFinished()) {
-        job_->stop();
-        return refresh();
-    }
+    if (isSending()) return job_->stop();
     delete job_;
-    job_ = new Sending(cluster_, source(),
-                       {topic_->currentText(), keepPartitions_->isChecked(), keepTimestamps_->isChecked()},
-                       this);
-    connect(job_, &Sending::progressChanged, this, &SendManyDialog::refresh);
+    job_ = new Sending(cluster_, path_ ? makeFileSource(openFile()) : makeResendSource(recordsToResend_),
+                       settings(), this);
+    connect(job_, &Sending::progressChanged, this, &SendManyDialog::showProgress);
     job_->start();
-    refresh();
+    showProgress();
 }
 
-void SendManyDialog::refresh() {
-    if (!send_) return;
-    const bool running = job_ && !job_->isFinished();
-    send_->setText(running ? tr("Stop") : job_ ? tr("Send again") : tr("Send"));
-    enableUnless(send_, running ? QString() : problem(),
-                 running ? tr("Stop after the records in flight") : QString());
-    progress_->setValue(job_ ? static_cast<int>(job_->progress() * 1000) : 0);
+void SendManyDialog::showProgress() {
+    submitButton()->setText(isSending() ? tr("Stop") : job_ ? tr("Send again") : tr("Send"));
+    validate();
+    progress_->setVisible(job_ != nullptr);
+    result_->setVisible(job_ != nullptr);
     if (!job_) return;
-    for (QAbstractButton* button : findChild<QDialogButtonBox*>()->buttons())
-        if (button != send_) button->setText(tr("Close"));
+    progress_->setValue(static_cast<int>(job_->progress() * 1000));
+    dismissButton()->setText(tr("Close"));
     const QString written = job_->written() == 1
                                 ? tr("1 record was written.")
                                 : tr("%1 records were written.").arg(format::number(job_->written()));
     const bool failed = !job_->failure().isEmpty();
     result_->setText(failed ? job_->failure() + u'\n' + written : written);
-    style::setTone(result_, failed ? style::Tone::bad : running ? style::Tone::muted : style::Tone::ok);
+    style::setTone(result_, failed ? style::Tone::bad : isSending() ? style::Tone::muted : style::Tone::ok);
 }
 
 } // namespace ui

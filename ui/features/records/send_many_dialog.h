@@ -1,22 +1,17 @@
 #pragma once
-// Dialog that resends selected records or produces records from a file, with progress and Stop. UI thread.
+// Dialog that resends selected records or produces records from a file, with progress and Stop. If the topic
+// has a subject, the records are encoded with its schema unless the user opts out. UI thread.
 
 #include "serde/record_file.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/records/sending.h"
+#include "ui/features/records/subject_watch.h"
 
-#include <QDialog>
-
-class QCheckBox;
-class QComboBox;
-class QFormLayout;
-class QLabel;
-class QLineEdit;
 class QProgressBar;
-class QPushButton;
 
 namespace ui {
 
-class SendManyDialog : public QDialog {
+class SendManyDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// Resends the given records.
@@ -27,30 +22,35 @@ public:
                    QWidget* parent = nullptr);
 
 private:
-    void build(const QString& title, const QString& what, const QString& topic, bool ofFile);
-    void buildFile(QFormLayout* form);
-    void chooseFile();
-    void onFileSelected();
+    /// The schema of the target topic's keys or values.
+    struct PartSchema {
+        SubjectWatch watch;
+        std::optional<base::Result<serde::Encoder>> encoder; ///< Unset until the schema is parsed.
+    };
+
+    void build(const QString& topic);
+    void loadEncoder(PartSchema& part);
+    void showSchemas();
     /// Shows the file's first record, or the parse error.
     void preview();
+    serde::RecordFile openFile() const;
+    Sending::Settings settings() const;
     QString problem() const;
+    QString schemaProblem() const;
+    bool isSending() const { return job_ && !job_->isFinished(); }
     void send();
-    void refresh();
-    std::unique_ptr<RecordSource> source() const;
+    void showProgress();
 
     ClusterContext& cluster_;
     std::vector<api::Record> recordsToResend_;
-    QLineEdit* path_ = nullptr;
-    QComboBox* fileFormat_ = nullptr;
-    QLineEdit* key_ = nullptr;
-    QLabel* preview_ = nullptr;
-    bool readable_ = true;
-    QComboBox* topic_ = nullptr;
-    QCheckBox* keepPartitions_ = nullptr;
-    QCheckBox* keepTimestamps_ = nullptr;
+    PartSchema keys_{{cluster_.bridge(), serde::RecordPart::key, this}, {}};
+    PartSchema values_{{cluster_.bridge(), serde::RecordPart::value, this}, {}};
+    std::optional<api::ProduceRecord> firstRecord_; ///< Unset if none can be read.
+    QLineEdit *path_ = nullptr, *key_ = nullptr;
+    Choice *fileFormat_ = nullptr, *topic_ = nullptr;
+    QCheckBox *withoutSchema_ = nullptr, *keepPartitions_ = nullptr, *keepTimestamps_ = nullptr;
+    QLabel *preview_ = nullptr, *result_ = nullptr;
     QProgressBar* progress_ = nullptr;
-    QLabel* result_ = nullptr;
-    QPushButton* send_ = nullptr;
     Sending* job_ = nullptr;
 };
 

@@ -2,20 +2,22 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
+#include "ui/core/style/format.h"
 
 #include <algorithm>
 
 namespace ui {
 namespace {
 
+constexpr std::size_t maxChunkRecords = 500;
+constexpr std::int64_t maxChunkBytes = 1 << 20;
+
 class ResendSource : public RecordSource {
 public:
     explicit ResendSource(std::vector<api::Record> records) : records_(std::move(records)) {}
 
-    QString next(std::vector<api::ProduceRecord>& into) override {
-        constexpr std::size_t chunkSize = 500;
-        constexpr std::int64_t maxChunkBytes = 1 << 20; // bytes
-        const std::size_t end = std::min(nextIndex_ + chunkSize, records_.size());
+    QString next(std::vector<api::ProduceRecord>& into, std::size_t limit) override {
+        const std::size_t end = std::min(nextIndex_ + limit, records_.size());
         for (std::int64_t size = 0; nextIndex_ < end && size < maxChunkBytes; ++nextIndex_) {
             size += records_[nextIndex_].size;
             api::ProduceRecord& record = into.emplace_back(toProduceRecord(records_[nextIndex_], {}));
@@ -35,10 +37,66 @@ private:
     std::size_t nextIndex_ = 0;
 };
 
+class FileRecordSource : public RecordSource {
+public:
+    explicit FileRecordSource(serde::RecordFile file) : file_(std::move(file)) {}
+
+    QString next(std::vector<api::ProduceRecord>& into, std::size_t limit) override {
+        for (std::int64_t size = 0; into.size() < limit && size < maxChunkBytes;) {
+            auto read = file_.next();
+            if (!read) return qt(read.error().detail);
+            if (!*read) return {};
+            api::ProduceRecord& record = into.emplace_back();
+            record.key = std::move((*read)->key);
+            record.value = std::move((*read)->value);
+            record.partition = (*read)->partition;
+            record.timestamp_ms = (*read)->timestamp_ms;
+            for (auto& [name, value] : (*read)->headers)
+                record.headers.push_back({std::move(name), std::move(value)});
+            size += record.value ? std::ssize(*record.value) : 0;
+        }
+        return {};
+    }
+    double progress() const override {
+        return static_cast<double>(file_.position()) /
+               static_cast<double>(std::max<std::int64_t>(1, file_.size()));
+    }
+
+private:
+    serde::RecordFile file_;
+};
+
 } // namespace
+
+std::unique_ptr<RecordSource> makeFileSource(serde::RecordFile file) {
+    return std::make_unique<FileRecordSource>(std::move(file));
+}
 
 std::unique_ptr<RecordSource> makeResendSource(std::vector<api::Record> records) {
     return std::make_unique<ResendSource>(std::move(records));
+}
+
+QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) const {
+    record.topic = topic.toStdString();
+    if (!keepPartitions) record.partition.reset();
+    if (!keepTimes) record.timestamp_ms.reset();
+    for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {
+        const bool isKey = part == serde::RecordPart::key;
+        auto& payload = isKey ? record.key : record.value;
+        const auto& encoder = isKey ? keys : values;
+        if (!encoder || !payload ||
+            serde::parse_frame(*payload, serde::find_schema_header(record.headers, part)))
+            continue;
+        auto encoded = encoder->encode(base::as_text(*payload));
+        if (!encoded)
+            return (isKey ? tr("The key of record %1 does not match the schema: %2")
+                          : tr("The value of record %1 does not match the schema: %2"))
+                .arg(format::number(number),
+                     qt(serde::describe({.message = encoded.error().message, .path = encoded.error().path}))
+                         .left(300));
+        payload = std::move(*encoded);
+    }
+    return {};
 }
 
 Sending::Sending(ClusterContext& cluster, std::unique_ptr<RecordSource> source, Settings settings,
@@ -52,15 +110,17 @@ void Sending::finish(const QString& failure) {
 }
 
 void Sending::sendChunk() {
-    api::ProduceRecords chunkSize;
-    const QString problem = stopping_ ? QString() : source_->next(chunkSize.records);
-    if (chunkSize.records.empty()) return finish(problem);
-    for (api::ProduceRecord& record : chunkSize.records) {
-        record.topic = settings_.topic.toStdString();
-        if (!settings_.keepPartitions) record.partition.reset();
-        if (!settings_.keepTimes) record.timestamp_ms.reset();
+    api::ProduceRecords chunk;
+    QString problem = stopping_ ? QString() : source_->next(chunk.records, maxChunkRecords);
+    for (std::size_t index = 0; index < chunk.records.size(); ++index) {
+        const QString invalid =
+            settings_.prepare(chunk.records[index], written_ + static_cast<qint64>(index) + 1);
+        if (invalid.isEmpty()) continue;
+        problem = invalid;
+        chunk.records.resize(index); // The records before it are still sent.
     }
-    cluster_.bridge().submit(std::move(chunkSize), this, [this, problem](const api::ResponseBody& response) {
+    if (chunk.records.empty()) return finish(problem);
+    cluster_.bridge().submit(std::move(chunk), this, [this, problem](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>()) return finish(failureMessage(*failed));
         const auto* produced = response.get_if<api::ProduceResponse>();
         if (!produced) return;

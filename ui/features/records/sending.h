@@ -2,6 +2,8 @@
 // Produces many records in chunks, so that the job can be stopped. UI thread.
 
 #include "api/commands/record_commands.h"
+#include "serde/record_file.h"
+#include "serde/schema/encoder.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <memory>
@@ -13,13 +15,14 @@ namespace ui {
 class RecordSource {
 public:
     virtual ~RecordSource() = default;
-    /// Appends the next chunk, if any remains. Returns an error message, or an empty string on success.
-    virtual QString next(std::vector<api::ProduceRecord>& into) = 0;
+    /// Appends up to `limit` records or about 1 MiB. Returns an error message, or an empty string on success.
+    virtual QString next(std::vector<api::ProduceRecord>& into, std::size_t limit) = 0;
     /// The fraction of the records read so far, from 0 to 1.
     virtual double progress() const = 0;
 };
 
 std::unique_ptr<RecordSource> makeResendSource(std::vector<api::Record> records);
+std::unique_ptr<RecordSource> makeFileSource(serde::RecordFile file);
 
 class Sending : public QObject {
     Q_OBJECT
@@ -28,6 +31,11 @@ public:
         QString topic;
         bool keepPartitions = false; ///< Otherwise the partitioner decides.
         bool keepTimes = false;      ///< Otherwise the current time is used.
+        /// They encode the keys and values that do not name a schema yet.
+        std::optional<serde::Encoder> keys, values;
+
+        /// Applies the settings. Returns why the record, which is the `number`th, cannot be encoded.
+        QString prepare(api::ProduceRecord& record, qint64 number) const;
     };
 
     Sending(ClusterContext& cluster, std::unique_ptr<RecordSource> source, Settings settings,

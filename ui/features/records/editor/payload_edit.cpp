@@ -1,12 +1,11 @@
 #include "ui/features/records/editor/payload_edit.h"
 
-#include "api/rows/schema_registry_row.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/records/format_text.h"
 
 #include <QComboBox>
@@ -14,21 +13,25 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QSettings>
 #include <QTextBlock>
 #include <utility>
 
 namespace ui {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 /// Longer texts are not validated on each keystroke.
 constexpr qsizetype maxValidatedSize = 1 << 20;
 } // namespace
 
-PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines, QWidget* parent)
-    : QWidget(parent), bridge_(bridge), singleLine_(lines == 1) {
-    auto* caption = new QLabel(title, this);
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
-    validationLabel_ = new QLabel(this);
-    style::styleLabel(validationLabel_, style::Text::caption, style::Tone::muted);
+PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget* parent)
+    : QWidget(parent), bridge_(bridge), watch_(bridge, part, this),
+      singleLine_(part == serde::RecordPart::key) {
+    const QString title = singleLine_ ? tr("Key") : tr("Value");
+    QLabel* caption = makeLabel(title, this, style::Text::caption, style::Tone::muted);
+    validationLabel_ = makeLabel({}, this, style::Text::caption, style::Tone::muted);
     encodingBox_ = new QComboBox(this);
     encodingBox_->addItems({tr("Text"), tr("Hex"), tr("Null"), tr("Schema")});
     encodingBox_->setAccessibleName(tr("Format of %1").arg(title));
@@ -50,7 +53,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
         field_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         field_->installEventFilter(this);
     } else {
-        field_->setMinimumHeight(lines * lineHeight + 20);
+        field_->setMinimumHeight(2 * lineHeight + 20);
         // Fill the available height without requesting more.
         field_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     }
@@ -60,9 +63,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines,
     head->addStretch();
     head->addWidget(validationLabel_);
     head->addWidget(encodingBox_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(3);
+    QVBoxLayout* column = beginColumn(this, 3);
     column->addLayout(head);
     column->addWidget(field_, 1);
     buildSchemaRows(bridge, title);
@@ -96,64 +97,54 @@ void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
     column->addWidget(schemaLabel_);
     connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
     connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
-    connect(picker_, &SchemaPicker::registryChanged, this, &PayloadEdit::lookUpSubject);
-    lookupRetry_.setInterval(SchemaPicker::retryIntervalMs);
-    connect(&lookupRetry_, &QTimer::timeout, this, [this] {
-        if (isVisible()) lookUpSubject();
-    });
+    connect(picker_, &SchemaPicker::chosen, this, &PayloadEdit::recordChosenForm);
+    connect(&watch_, &SubjectWatch::changed, this, &PayloadEdit::followSubject);
 }
 
-void PayloadEdit::setSubject(const QString& subject) {
-    if (subject_ == subject) return;
-    chosenSchemas_[std::exchange(subject_, subject)] = picker_->choice();
-    subjectExists_.reset();
-    lookupProblem_ = SchemaPicker::tr("Loading the schema…");
-    picker_->choose(chosenSchemas_.try_emplace(subject, SchemaPicker::Choice{subject}).first->second);
-    lookUpSubject();
+void PayloadEdit::setTopic(const api::TopicRow& topic) {
+    if (std::exchange(topic_, {topic.name, topic.id}) == std::pair(topic.name, topic.id)) return;
+    const QStringList saved = QSettings().value(settingsKey()).toStringList();
+    chosen_ = {saved.value(0),
+               saved.value(1) == "schema"_L1 ? Form::schema : Form::text,
+               {saved.value(2), saved.value(3).toInt(), saved.value(4).toStdString()}};
+    watch_.setTopic(qt(topic.name));
 }
 
-void PayloadEdit::lookUpSubject() {
-    using Registry = api::SchemaRegistryRow;
-    lookupRetry_.stop();
-    if (subject_.isEmpty() || bridge_.cluster().features.get<Registry>().kind == Registry::Kind::none)
-        subjectExists_ = subjectExists_.value_or(false);
-    else
-        bridge_.submit(api::GetSchema{.subject = subject_.toStdString(), .version = serde::latest_version},
-                       this, [this, subject = subject_](const api::ResponseBody& response) {
-                           if (subject == subject_) onLookup(response);
-                       });
-    followSubject();
+QString PayloadEdit::settingsKey() const {
+    return u"produce/%1/%2/%3"_s.arg(qt(bridge_.cluster().name).replace(u'/', u'|'), qt(topic_.first),
+                                     singleLine_ ? u"key"_s : u"value"_s);
 }
 
-void PayloadEdit::onLookup(const api::ResponseBody& response) {
-    const auto* failed = response.get_if<api::Failed>();
-    // Glue rejects a name that no schema can have.
-    if (!failed || failed->is(base::ErrorCategory::not_found) ||
-        failed->is(base::ErrorCategory::invalid_argument)) {
-        subjectExists_ = !failed;
-        // Only a local registry reports its changes.
-        if (failed && !bridge_.cluster().capabilities.local_cluster) lookupRetry_.start();
-    } else {
-        lookupProblem_ =
-            tr("Choose Text to send without a schema. The registry failed: %1").arg(qt(failed->detail));
-        lookupRetry_.start();
-    }
-    followSubject();
+QString PayloadEdit::situation() const {
+    return u"%1 %2"_s.arg(qt(serde::schema_id_text(topic_.second))).arg(static_cast<int>(watch_.state()));
+}
+
+const PayloadEdit::Chosen* PayloadEdit::chosen() const {
+    return chosen_.situation == situation() ? &chosen_ : nullptr;
 }
 
 void PayloadEdit::followSubject() {
+    const SchemaPicker::Choice wanted = chosen() ? chosen_.schema : SchemaPicker::Choice{watch_.subject()};
+    if (const QSignalBlocker quiet(picker_); picker_->choice() != wanted) picker_->choose(wanted);
     proposeForm(form() == Form::text || form() == Form::schema ? textForm() : form());
 }
 
 void PayloadEdit::recordChosenForm() {
     isVerbatim_ = false;
-    if (form() == Form::text || form() == Form::schema) chosenForms_[subject_] = form();
+    if (form() != Form::text && form() != Form::schema) return;
+    const auto& [subject, version, message] = picker_->choice();
+    chosen_ = {situation(), form(), picker_->choice()};
+    // A choice during an outage of the registry must not apply to the next outage.
+    if (topic_.first.empty() || watch_.state() == SubjectWatch::State::unknown) return;
+    QSettings().setValue(settingsKey(),
+                         QStringList{situation(), form() == Form::schema ? u"schema"_s : u"text"_s, subject,
+                                     QString::number(version), qt(message)});
 }
 
 PayloadEdit::Form PayloadEdit::textForm() const {
     if (isVerbatim_) return Form::text;
-    if (const auto chosen = chosenForms_.find(subject_); chosen != chosenForms_.end()) return chosen->second;
-    return subjectExists_.value_or(false) ? Form::schema : Form::text;
+    if (chosen()) return chosen_.form;
+    return watch_.schema() ? Form::schema : Form::text;
 }
 
 void PayloadEdit::proposeForm(Form form) {
@@ -166,8 +157,11 @@ void PayloadEdit::encode() {
     encoded_.clear();
     field_->setExtraSelections({});
     schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
-    if (form() == Form::text && !subjectExists_ && !isVerbatim_ && !chosenForms_.contains(subject_))
-        schemaProblem_ = lookupProblem_;
+    if (form() == Form::text && watch_.state() == SubjectWatch::State::unknown && !isVerbatim_ && !chosen())
+        schemaProblem_ =
+            watch_.failure().isEmpty()
+                ? SchemaPicker::tr("Loading the schema…")
+                : tr("Choose Text to send without a schema. The registry failed: %1").arg(watch_.failure());
     if (form() != Form::schema || !picker_->encoder()) return;
     auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
     if (result) {
@@ -248,17 +242,17 @@ void PayloadEdit::setPayload(const Payload& payload) {
 
 PayloadEdit::Draft PayloadEdit::draft() const {
     return {form(), form() == Form::null ? textBeforeNull_ : field_->toPlainText(), picker_->choice(),
-            chosenForms_, isVerbatim_};
+            isVerbatim_};
 }
 
 void PayloadEdit::restore(const Draft& draft) {
     proposeForm(Form::text);
     field_->setPlainText(draft.text);
+    const QSignalBlocker quietPicker(picker_), quietBox(encodingBox_); // The user makes no new choice.
     picker_->choose(draft.schema);
     setForm(draft.form);
-    chosenForms_ = draft.chosenForms;
     isVerbatim_ = draft.isVerbatim;
-    refresh();
+    onFormSelected();
 }
 
 bool PayloadEdit::isValid() const {
@@ -299,7 +293,7 @@ void PayloadEdit::refresh() {
     } else if (form() == Form::schema && isValid()) {
         verdict = QStringLiteral("✓"); // The subject needs the rest of the row.
         tone = style::Tone::ok;
-    } else if (form() == Form::text && subjectExists_.value_or(false)) {
+    } else if (form() == Form::text && watch_.schema()) {
         verdict = tr("⚠ schema not used");
         tone = style::Tone::warning;
     } else if (form() == Form::text && !singleLine_ && text.size() < maxValidatedSize) {

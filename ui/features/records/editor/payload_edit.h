@@ -2,12 +2,12 @@
 // Editor for a record key or value as text, hex, null, or JSON that a schema encodes. An empty text is not
 // null. UI thread.
 
+#include "api/rows/rows.h"
 #include "base/bytes.h"
 #include "ui/features/records/editor/schema_picker.h"
+#include "ui/features/records/subject_watch.h"
 
-#include <QTimer>
 #include <QWidget>
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -23,8 +23,8 @@ public:
     enum class Form { text, hex, null, schema };
     using Payload = std::optional<std::vector<base::Byte>>;
 
-    /// `lines` is the field's height. A single-line field accepts no line feeds.
-    PayloadEdit(SessionBridge& bridge, const QString& title, int lines, QWidget* parent = nullptr);
+    /// A key's field has a single line, and accepts no line feeds.
+    PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget* parent = nullptr);
 
     /// Returns nullopt if the payload is null.
     Payload payload() const;
@@ -32,15 +32,14 @@ public:
     void setPayload(const Payload& payload);
     Form form() const;
     void setForm(Form form);
-    /// Sets the subject of the target topic, such as "orders-value". Text is then encoded with its schema if
-    /// it has one, unless the user has chosen otherwise for that subject.
-    void setSubject(const QString& subject);
+    /// Sets the target topic. If it has a subject, such as "orders-value", text is encoded with its schema
+    /// unless the user has chosen otherwise for that topic. That choice is kept in QSettings "produce/".
+    void setTopic(const api::TopicRow& topic);
     /// The input as it was typed, even if it is not valid.
     struct Draft {
         Form form = Form::text;
         QString text;
         SchemaPicker::Choice schema;
-        std::map<QString, Form> chosenForms;
         bool isVerbatim = false;
     };
     Draft draft() const;
@@ -59,10 +58,19 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    struct Chosen {
+        QString situation;
+        Form form = Form::text; ///< Form::text or Form::schema.
+        SchemaPicker::Choice schema;
+    };
+
     void onFormSelected();
-    void lookUpSubject();
-    void onLookup(const api::ResponseBody& response);
     void followSubject();
+    /// Identifies the topic, which may be re-created under its name, and whether it has a subject.
+    QString situation() const;
+    /// The user's choice for this topic, unless it was made in another situation().
+    const Chosen* chosen() const;
+    QString settingsKey() const;
     void recordChosenForm();
     /// Form::text or Form::schema, for the current subject.
     Form textForm() const;
@@ -74,13 +82,10 @@ private:
     void insertSample();
 
     SessionBridge& bridge_;
-    QString subject_;
-    std::optional<bool> subjectExists_ = false; ///< Nullopt until the registry has answered.
-    std::map<QString, Form> chosenForms_;       ///< Form::text or Form::schema, by subject.
-    std::map<QString, SchemaPicker::Choice> chosenSchemas_;
+    SubjectWatch watch_;
+    std::pair<std::string, base::TopicId> topic_;
+    Chosen chosen_;
     bool isVerbatim_ = false; ///< The text is that of an existing record, so it is not encoded.
-    QString lookupProblem_;   ///< Why `subjectExists_` is not known.
-    QTimer lookupRetry_;
     QComboBox* encodingBox_;
     QLabel* validationLabel_;
     QPlainTextEdit* field_;

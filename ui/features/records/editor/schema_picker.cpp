@@ -8,6 +8,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/records/subject_watch.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -69,9 +70,7 @@ SchemaPicker::SchemaPicker(SessionBridge& bridge, const QString& title, QWidget*
     connect(&bridge_, &SessionBridge::clusterChanged, this,
             [this, last = bridge_.cluster().features.get<api::SchemaRegistryRow>()]() mutable {
                 const api::SchemaRegistryRow& now = bridge_.cluster().features.get<api::SchemaRegistryRow>();
-                if (std::exchange(last, now) == now) return;
-                loadTimer_->start();
-                emit registryChanged();
+                if (std::exchange(last, now) != now) loadTimer_->start();
             });
     choose({});
 }
@@ -86,6 +85,7 @@ void SchemaPicker::choose(Choice choice) {
     version_->setText(u"v…"_s);
     setResult({}, choice_.subject.isEmpty() ? tr("Choose a subject first.") : tr("Loading the schema…"));
     loadTimer_->start();
+    emit chosen();
 }
 
 void SchemaPicker::showEvent(QShowEvent* event) {
@@ -103,7 +103,7 @@ void SchemaPicker::load() {
         if (const auto* failed = response.get_if<api::Failed>()) {
             setResult({}, qt(failed->detail));
             if (!failed->is(base::ErrorCategory::not_found))
-                QTimer::singleShot(retryIntervalMs, this, [this, mine] {
+                QTimer::singleShot(SubjectWatch::retryIntervalMs, this, [this, mine] {
                     if (mine == generation_) load();
                 });
         }

@@ -20,13 +20,11 @@ void fillSubjects(SessionBridge& bridge, QComboBox* box);
 class SchemaPicker : public QWidget {
     Q_OBJECT
 public:
-    /// The delay before a failed request to the registry is repeated.
-    static constexpr int retryIntervalMs = 3000;
-
     struct Choice {
         QString subject;
         int version = serde::latest_version;
         std::string message; ///< Empty for the first message.
+        bool operator==(const Choice&) const = default;
     };
 
     /// `title` names the key or value. It sends no command while it is hidden.
@@ -40,7 +38,8 @@ public:
 
 signals:
     void changed();
-    void registryChanged();
+    /// choose() was called, by the user or by code.
+    void chosen();
     void sampleRequested();
 
 protected:
