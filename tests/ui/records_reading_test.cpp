@@ -13,6 +13,7 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QComboBox>
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -203,6 +204,40 @@ private slots:
         const api::ScanRecords submittedRequest = reader.lastScan();
         const auto* from = std::get_if<api::FromTime>(&submittedRequest.start);
         QVERIFY(from && std::abs(from->timestamp_ms - 1'500'000) < 5000);
+    }
+    void newest_opens_at_the_newest_record_also_when_the_tab_is_shown_again() {
+        rig::Context context;
+        ui::RecordsTab tab(*context.cluster, u"orders"_s);
+        tab.resize(900, 500);
+        auto* table = tab.findChild<ui::DataTable*>();
+        const auto answerUpTo = [&](int newest) {
+            for (const int first : {newest - 199, newest - 99}) {
+                std::vector<api::Record> records;
+                for (int offset = first; offset < first + 100; ++offset)
+                    records.push_back(rig::record(0, offset, "k", "v"));
+                context.answer(context.sent<api::ScanRecords>().back().first,
+                               rig::page(records, first == newest - 99));
+                rig::bringToFront(tab, table);
+            }
+            QCoreApplication::processEvents();
+            QCOMPARE(tab.model().record(table->currentRow()).offset, newest);
+            QCOMPARE(table->rowAt(0), 0);
+        };
+        tab.show();
+        answerUpTo(200);
+        table->scrollToBottom();
+        tab.hide();
+        context.session->next.topics = {rig::topic("orders", 6, 9'000'000)};
+        context.drain();
+        tab.show();
+        answerUpTo(300);
+    }
+    void the_value_column_gets_the_free_width() {
+        RecordsReadingFixture reader({rig::record(0, 1, std::string(200, 'k'), std::string(200, 'v'))});
+        reader.tab.resize(860, 520); // Its size in a window of 1100 x 700.
+        const auto* table = reader.tab.findChild<ui::DataTable*>();
+        QTRY_COMPARE(table->horizontalHeader()->length(), table->viewport()->width());
+        QTRY_VERIFY(table->columnWidth(ui::RecordsModel::value) > table->columnWidth(ui::RecordsModel::key));
     }
     void selected_records_are_sent_again_in_their_order() {
         RecordsReadingFixture reader({rig::record(0, 1, "a", "1"), rig::record(0, 2, "b", "2")});

@@ -86,6 +86,49 @@ private slots:
         for (const QLabel* label : tab.findChildren<QLabel*>()) words += label->text();
         QVERIFY2(words.contains("The registry has no schema 7"_L1), qPrintable(words));
     }
+    void a_record_that_does_not_match_the_subject_is_marked_with_the_reason_data() {
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("valid") << QByteArray::fromStdString(framed) << QString();
+        QTest::newRow("tombstone") << QByteArray() << QString();
+        QTest::newRow("lookup failed") << QByteArray("\0\0\0\0\x09\x0a", 6) << QString();
+        QTest::newRow("JSON") << QByteArray("{\"n\":5}") << u"plain JSON without a schema ID"_s;
+        QTest::newRow("text") << QByteArray("five") << u"It has no schema ID"_s;
+        QTest::newRow("cut") << QByteArray("\0\0\0\0\7\x80", 6) << u"Not Avro"_s;
+        QTest::newRow("unknown ID") << QByteArray("\0\0\0\0\x08\x0a", 6) << u"no schema 8"_s;
+        QTest::newRow("other type") << QByteArray("\0\0\0\0\6{}", 7) << u"Its schema 6 is JSON"_s;
+    }
+    void a_record_that_does_not_match_the_subject_is_marked_with_the_reason() {
+        QFETCH(const QByteArray, value);
+        QFETCH(const QString, reason);
+        using Status = serde::SchemaLookup::Status;
+        rig::Context context;
+        addRegistry(context);
+        ui::RecordsTab tab(*context.cluster, u"orders"_s);
+        tab.show();
+        api::RecordsResponse page = rig::page(
+            {rig::record(0, 1, "k", value.isNull() ? std::nullopt : std::optional(value.toStdString()))},
+            true);
+        for (const serde::SchemaLookup& lookup :
+             std::vector<serde::SchemaLookup>{{.id = 6, .source = {serde::SchemaType::json, "{}"}},
+                                              {.id = 7, .source = source},
+                                              {8, Status::not_found},
+                                              {9, Status::unavailable}})
+            page.schemas.push_back(std::make_shared<serde::ResolvedSchema>(lookup));
+        context.answer(context.sent<api::ScanRecords>().back().first, page);
+        const QModelIndex cell = tab.model().index(0, ui::RecordsModel::value);
+        QCOMPARE(cell.data(ui::RecordsModel::badgeRole).toString(),
+                 QString()); // The subject is not known yet.
+        answerLookups(context, found);
+        QCOMPARE(cell.data(ui::RecordsModel::badgeRole).toString(),
+                 reason.isEmpty() ? QString() : u"wrong format"_s);
+        QCOMPARE(cell.siblingAtColumn(ui::RecordsModel::key).data(ui::RecordsModel::badgeRole).toString(),
+                 QString());
+        for (const QString& text : {cell.data(Qt::ToolTipRole).toString(), labelsOf(tab)}) {
+            QCOMPARE(text.contains(u"The value does not match orders-value (Avro)."_s), !reason.isEmpty());
+            QVERIFY2(text.contains(reason), qPrintable(text));
+        }
+    }
     void a_decoded_csv_export_imports_as_the_original_bytes() {
         QTemporaryFile file;
         QVERIFY(file.open());

@@ -2,6 +2,7 @@
 
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
+#include "ui/features/schemas/schema_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -29,7 +30,49 @@ QString missingSchemaText(const serde::Decoded& decoded) {
     return FormatText::tr("Schema %1 is not available: %2").arg(id, qt(decoded.schema->error));
 }
 
+/// A longer record is checked only this far, because each visible row is checked.
+constexpr std::size_t maxCheckedTextBytes = 16 << 10;
+
+/// Why a deserializer that expects a registered schema of this type would fail. Empty if it would not.
+QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header, serde::SchemaType expected,
+                           const serde::SchemaCache& schemas) {
+    using Status = serde::SchemaLookup::Status;
+    const auto frame = serde::parse_frame(bytes, header);
+    if (!frame || frame->framing == serde::Framing::avro_single_object)
+        return serde::Decoder().decode(bytes, maxCheckedTextBytes).json
+                   ? FormatText::tr("It is plain JSON without a schema ID.")
+                   : FormatText::tr("It has no schema ID.");
+    const serde::ResolvedSchemaPtr found = schemas.find(frame->id);
+    const QString id = qt(serde::schema_id_text(frame->id));
+    if (found && (found->status == Status::not_found || found->status == Status::no_registry))
+        return FormatText::tr("The registry has no schema %1.").arg(id);
+    if (!found || !found->schema) return {};
+    if (found->source.type != expected)
+        return FormatText::tr("Its schema %1 is %2.").arg(id, schemaTypeTitle(found->source.type));
+    return decodeFailureText(serde::decode_frame(*frame, *found->schema, maxCheckedTextBytes));
+}
+
 } // namespace
+
+QString mismatchText(const RecordDecoder& decoder, const api::Record& record, serde::RecordPart part) {
+    const bool isKey = part == serde::RecordPart::key;
+    const auto& payload = isKey ? record.key : record.value;
+    if (!payload || !record.control.empty()) return {};
+    QString expected, reason;
+    if (const auto& subject = isKey ? decoder.keySubject : decoder.valueSubject) {
+        expected = QStringLiteral("%1 (%2)").arg(qt(subject->name), schemaTypeTitle(subject->type));
+        reason = schemaMismatchText(payload->bytes(), serde::find_schema_header(record.headers, part),
+                                    subject->type, *decoder.schemas);
+    } else if (const Format chosen = (isKey ? decoder.keys : decoder.values).format();
+               chosen != Format::automatic) {
+        expected = FormatText::tr("the chosen format");
+        reason = decodeFailureText(decoder.decode(record, part, maxCheckedTextBytes));
+    }
+    if (reason.isEmpty()) return {};
+    return (isKey ? FormatText::tr("The key does not match %1. %2")
+                  : FormatText::tr("The value does not match %1. %2"))
+        .arg(expected, reason);
+}
 
 QString formatName(Format format) {
     switch (format) {

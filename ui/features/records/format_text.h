@@ -3,6 +3,7 @@
 
 #include "api/commands/record_commands.h"
 #include "serde/filter.h"
+#include "ui/features/records/record_decoder.h"
 
 #include <QString>
 
@@ -20,6 +21,9 @@ QString frameText(const serde::FrameInfo& frame);
 QString undecodableText(const api::RecordsResponse& page);
 /// One line for each format that failed to decode the payload.
 QString decodeFailureText(const serde::Decoded& decoded);
+/// Why the key or value does not have the format of its topic's subject, or the format that the user has
+/// chosen. Empty if it has, or if that is not known.
+QString mismatchText(const RecordDecoder& decoder, const api::Record& record, serde::RecordPart part);
 /// Single-line cell text of at most `limit` characters.
 QString decodedCell(const serde::Decoded& decoded, base::Bytes bytes, std::size_t limit);
 

@@ -4,10 +4,8 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/panes/reasons.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/core/widgets/pair_table.h"
 #include "ui/core/widgets/time_edit.h"
@@ -22,10 +20,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProgressBar>
-#include <QPushButton>
-#include <QScrollArea>
 #include <QSpinBox>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -49,8 +44,7 @@ std::vector<base::Byte> headerBytes(const QString& text) {
 }
 
 void addCaptioned(QHBoxLayout* row, const QString& title, QWidget* field, int stretch = 0) {
-    auto* caption = new QLabel(title, field->parentWidget());
-    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
+    QLabel* caption = makeLabel(title, field->parentWidget(), style::Text::caption, style::Tone::muted);
     caption->setBuddy(field);
     field->setAccessibleName(title);
     if (row->count() > 0) row->addSpacing(4);
@@ -73,21 +67,15 @@ struct ProduceInput {
 
 ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     // The value, the Send button and the result stay visible. The other fields scroll.
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    auto* fields = new QWidget(scroll);
+    auto* fields = new QWidget(this);
     auto* column = new QVBoxLayout(fields);
+    QScrollArea* scroll = makeScrollArea(fields, this);
     column->setContentsMargins(4, 0, 0, 0);
     column->setSpacing(6);
     column->addLayout(buildDestination());
     column->addLayout(buildFields());
     column->addLayout(buildProducerSettings());
     column->addStretch(1);
-    scroll->setWidget(fields);
-    for (QWidget* ground : {static_cast<QWidget*>(fields), scroll->viewport()})
-        ground->setAutoFillBackground(false);
     auto* foot = new QVBoxLayout;
     foot->setSpacing(4);
     buildFoot(foot);
@@ -199,9 +187,7 @@ QLayout* ProduceDock::buildFields() {
     key_ = new PayloadEdit(cluster_.bridge(), serde::RecordPart::key, this);
     key_->setForm(PayloadEdit::Form::null);
     connect(key_, &PayloadEdit::changed, this, &ProduceDock::refresh);
-    destination_ = new QLabel(this);
-    style::styleLabel(destination_, style::Text::caption, style::Tone::accent);
-    destination_->setWordWrap(true);
+    destination_ = makeNote({}, this, style::Text::caption, style::Tone::accent);
     value_ = new PayloadEdit(cluster_.bridge(), serde::RecordPart::value, this);
     connect(value_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     headers_ = new PairTable(tr("Headers"), tr("Name"), true, this);
@@ -237,21 +223,18 @@ void ProduceDock::buildFoot(QVBoxLayout* column) {
     repeat_->setPrefix(u"× "_s);
     repeat_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     repeat_->setToolTip(tr("Sends the same record this many times"));
-    send_ = new QPushButton(tr("Send   Ctrl+Enter"), this);
-    style::setKind(send_, "primary"_L1);
+    send_ = makePrimaryButton(tr("Send   Ctrl+Enter"), "send", this, [this] { send(); });
     const QFontMetrics bold(style::font(style::Text::strong));
     send_->setMinimumWidth(bold.horizontalAdvance(send_->text()) + 34);
-    connect(send_, &QPushButton::clicked, this, &ProduceDock::send);
-    stop_ = new QPushButton(tr("Stop sending"), this);
+    stop_ = makeButton(tr("Stop sending"), "stopSending", this, [this] { stop(); });
     stop_->setToolTip(tr("Stop after the records in flight"));
     stop_->hide();
-    connect(stop_, &QPushButton::clicked, this, &ProduceDock::stop);
     // The buttons replace each other, so they get the same width.
     for (QPushButton* button : {send_, stop_})
         button->setMinimumWidth(std::max(send_->minimumWidth(), stop_->sizeHint().width()));
-    auto* file = new QPushButton(tr("File…"), this);
+    QPushButton* file =
+        makeButton(tr("File…"), "produceFile", this, [this] { cluster_.run(u"produce.file"_s); });
     file->setToolTip(tr("Produce the records of a file"));
-    connect(file, &QPushButton::clicked, this, [this] { cluster_.run(u"produce.file"_s); });
     column->addWidget(send_);
     column->addWidget(stop_);
     auto* row = new QHBoxLayout;
@@ -272,15 +255,8 @@ void ProduceDock::buildFoot(QVBoxLayout* column) {
 
 /// The result scrolls, so the controls above it never move under the pointer.
 void ProduceDock::buildResult(QVBoxLayout* column) {
-    auto* area = new QScrollArea(this);
-    area->setWidgetResizable(true);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    auto* lines = new QWidget(area);
-    auto* inside = new QVBoxLayout(lines);
-    inside->setContentsMargins(0, 0, 0, 0);
-    inside->setSpacing(2);
+    auto* lines = new QWidget(this);
+    QVBoxLayout* inside = beginColumn(lines, 2);
     result_ = new QLabel(this);
     result_->setWordWrap(true);
     result_->setTextFormat(Qt::RichText);
@@ -291,14 +267,12 @@ void ProduceDock::buildResult(QVBoxLayout* column) {
                         {QString::fromStdString(activeCommand_.topic), u"records"_s,
                          QString::number(lastResponse_->partition), QString::number(lastResponse_->offset)});
     });
-    resultNote_ = new QLabel(this);
-    resultNote_->setWordWrap(true);
-    style::styleLabel(resultNote_, style::Text::caption, style::Tone::muted);
+    resultNote_ = makeNote({}, this, style::Text::caption);
     inside->addWidget(result_);
     inside->addWidget(resultNote_);
     inside->addStretch(1);
-    area->setWidget(lines);
-    for (QWidget* ground : {lines, area->viewport()}) ground->setAutoFillBackground(false);
+    QScrollArea* area = makeScrollArea(lines, this);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     column->addWidget(area, 1);
     waitTimer_.setInterval(1000);

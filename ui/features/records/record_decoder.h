@@ -8,12 +8,19 @@
 namespace ui {
 
 struct RecordDecoder {
+    /// A topic's subject, and the type of its latest schema.
+    struct Subject {
+        std::string name;
+        serde::SchemaType type = serde::SchemaType::avro;
+    };
+
     serde::Decoder keys, values;
+    std::optional<Subject> keySubject, valueSubject;
     std::shared_ptr<serde::SchemaCache> schemas = std::make_shared<serde::SchemaCache>();
 
     /// Call it before the page's records are shown.
-    void addSchemas(const api::RecordsResponse& page) const {
-        for (const serde::ResolvedSchemaPtr& schema : page.schemas) schemas->insert(schema);
+    void addSchemas(const std::vector<serde::ResolvedSchemaPtr>& found) const {
+        for (const serde::ResolvedSchemaPtr& schema : found) schemas->insert(schema);
     }
     /// A null key or value gives an empty text.
     serde::Decoded decode(const api::Record& record, serde::RecordPart part,

@@ -12,11 +12,20 @@ namespace {
 
 const style::StateColors& badgeColors(int kind) {
     const style::Colors& c = style::colors();
-    if (kind < 0) return c.ok;
-    return kind == static_cast<int>(api::TransactionStatus::aborted) ? c.bad : c.warning;
+    return kind == RecordsModel::okBadge ? c.ok : kind == RecordsModel::badBadge ? c.bad : c.warning;
 }
 
 } // namespace
+
+QSize RecordCellDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+    const QString badge = index.data(RecordsModel::badgeRole).toString();
+    const int text = QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(index.data().toString());
+    // A long key must not take width from the value, which gets whatever is left.
+    const bool isLimited = index.column() == RecordsModel::key || index.column() >= RecordsModel::columns;
+    const int width = isLimited && option.widget ? std::min(text, option.widget->width() / 4) : text;
+    return {width + 2 * padding + (badge.isEmpty() ? 0 : static_cast<int>(badgeWidth(badge)) + 8),
+            option.rect.height()};
+}
 
 void RecordCellDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& option,
                                       const QModelIndex& index) const {

@@ -2,11 +2,8 @@
 
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/hex_view.h"
 #include "ui/features/records/format_text.h"
 #include "ui/features/records/record_view_menu.h"
@@ -63,17 +60,16 @@ RecordDetail::RecordDetail(QWidget* parent) : QFrame(parent) {
     column->setContentsMargins(16, 10, 12, 10);
     column->setSpacing(4);
     buildHead();
+    column->addWidget(mismatchLabel_ = makeNote({}, this, style::Text::caption, style::Tone::bad));
     buildTabs();
     sizeColumns();
     clear();
 }
 
 void RecordDetail::buildHead() {
-    positionLabel_ = new QLabel(this);
-    style::styleLabel(positionLabel_, style::Text::strong);
+    positionLabel_ = makeLabel({}, this, style::Text::strong);
     positionLabel_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    metadataLabel_ = new ElidedLabel(this);
-    style::styleLabel(metadataLabel_, style::Text::caption, style::Tone::muted);
+    metadataLabel_ = makeSummary(this, style::Text::caption);
     auto* row = new QHBoxLayout;
     row->addWidget(positionLabel_);
     row->addSpacing(8);
@@ -82,10 +78,8 @@ void RecordDetail::buildHead() {
     auto* links = new QHBoxLayout;
     links->setAlignment(Qt::AlignLeft);
     const auto link = [&](const QString& text, const QString& tip, auto signal) {
-        auto* button = new QPushButton(text, this);
-        style::setKind(button, "link"_L1);
+        QPushButton* button = makeLinkButton(text, "", this, std::bind_front(signal, this));
         button->setToolTip(tip);
-        connect(button, &QPushButton::clicked, this, signal);
         links->addWidget(button);
         return button;
     };
@@ -100,10 +94,7 @@ void RecordDetail::buildHead() {
 }
 
 void RecordDetail::addSchemaLink(QBoxLayout* row) {
-    schemaLink_ = new QPushButton(this);
-    schemaLink_->setObjectName(u"schemaLink"_s);
-    style::setKind(schemaLink_, "link"_L1);
-    connect(schemaLink_, &QPushButton::clicked, this, [this] {
+    schemaLink_ = makeLinkButton({}, "schemaLink", this, [this] {
         if (schema_) emit schemaRequested(qt(schema_->subject), schema_->version);
     });
     frameLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
@@ -138,8 +129,7 @@ void RecordDetail::sizeColumns() {
 }
 
 void RecordDetail::buildTabs() {
-    tabs_ = new QTabWidget(this);
-    tabs_->setDocumentMode(true);
+    tabs_ = makeTabs("recordTabs", this);
     tree_ = new QTreeView(this);
     tree_->setModel(&json_);
     tree_->setHeaderHidden(true);
@@ -189,9 +179,7 @@ void RecordDetail::buildTabs() {
     QWidget* corner = cornerWidget_ = new QWidget(this);
     auto* row = new QHBoxLayout(corner);
     row->setContentsMargins(0, 0, 0, 2);
-    loadAll_ = new QPushButton(corner);
-    style::setKind(loadAll_, "link"_L1);
-    connect(loadAll_, &QPushButton::clicked, this, [this] { refresh(true); });
+    loadAll_ = makeLinkButton({}, "loadAll", corner, [this] { refresh(true); });
     findEdit_ = new QLineEdit(corner);
     findEdit_->setPlaceholderText(tr("Find in this record"));
     findEdit_->setAccessibleName(findEdit_->placeholderText());
@@ -204,10 +192,8 @@ void RecordDetail::buildTabs() {
     partChoice_->addItems({tr("Value"), tr("Key")});
     partChoice_->setAccessibleName(tr("Part of the record to show"));
     connect(partChoice_, &QComboBox::currentIndexChanged, this, [this] { refresh(false); });
-    format_ = new QPushButton(corner);
-    style::setKind(format_, "link"_L1);
+    format_ = makeLinkButton({}, "decodingFormat", corner, [this] { chooseFormat(); });
     format_->setAccessibleName(tr("Decoding format"));
-    connect(format_, &QPushButton::clicked, this, &RecordDetail::chooseFormat);
     row->addWidget(loadAll_);
     row->addWidget(findEdit_);
     row->addWidget(format_);
@@ -237,6 +223,15 @@ QString RecordDetail::origin(const api::Record& record) {
 void RecordDetail::setViewSettings(TopicViewSettings* reading) {
     viewSettings_ = reading;
     connect(reading, &TopicViewSettings::decodersChanged, this, [this] { refresh(false); });
+    connect(reading, &TopicViewSettings::subjectsChanged, this, &RecordDetail::showMismatch);
+}
+
+void RecordDetail::showMismatch() {
+    QStringList reasons;
+    if (record_ && viewSettings_)
+        for (const auto which : {TopicViewSettings::key, TopicViewSettings::value})
+            reasons << mismatchText(viewSettings_->recordDecoder(), *record_, which);
+    setOptionalText(mismatchLabel_, reasons.join(u'\n').trimmed());
 }
 
 void RecordDetail::setRecord(const api::Record& record) {
@@ -265,6 +260,7 @@ void RecordDetail::clear() {
     headers_->setRowCount(0);
     positionLabel_->setText(tr("No record selected"));
     metadataLabel_->clear();
+    mismatchLabel_->hide();
     loadAll_->hide();
     format_->hide();
     schemaLink_->hide();
@@ -297,6 +293,7 @@ void RecordDetail::refresh(bool whole) {
     showText(decoded);
     showJson(decoded);
     showFormat(decoded);
+    showMismatch();
     // The first tab explains why decoding with the selected format failed.
     const bool chosen =
         viewSettings_ && viewSettings_->decoder(displayedPart()).format() != serde::Format::automatic;

@@ -69,6 +69,7 @@ private:
     void showText(const serde::Decoded& decoded);
     void showJson(const serde::Decoded& decoded);
     void showFormat(const serde::Decoded& decoded);
+    void showMismatch();
     void chooseFormat();
     void showTreeMenu(const QPoint& at);
     TopicViewSettings::Part displayedPart() const;
@@ -85,6 +86,7 @@ private:
     QLabel* positionLabel_ = nullptr;
     QLabel* metadataLabel_ = nullptr;
     QLabel* frameLabel_ = nullptr;
+    QLabel* mismatchLabel_ = nullptr;
     QPushButton* schemaLink_ = nullptr;
     serde::ResolvedSchemaPtr schema_; ///< The target of the link.
     QPushButton* sameKeyButton_ = nullptr;

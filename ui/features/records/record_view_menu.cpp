@@ -1,19 +1,14 @@
 #include "ui/features/records/record_view_menu.h"
 
 #include "serde/json_path.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 #include "ui/features/records/format_text.h"
 
 #include <QActionGroup>
 #include <QCoreApplication>
-#include <QDialog>
 #include <QFileInfo>
-#include <QLineEdit>
 #include <QMenu>
-#include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ui {
 namespace {
@@ -139,29 +134,22 @@ void fillFormatMenu(QMenu* menu, TopicViewSettings* reading, Part part, QWidget*
 }
 
 void promptForColumn(TopicViewSettings* reading, QWidget* window) {
-    auto* dialog = new QDialog(window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    auto* column =
-        beginDialog(dialog, RecordViewMenu::tr("Add a column"),
-                    RecordViewMenu::tr("A field of the value, such as $.status or $.items[0].sku."));
-    auto* path = new QLineEdit(QStringLiteral("$."), dialog);
-    path->setAccessibleName(RecordViewMenu::tr("Path of the field"));
+    auto* dialog = new DialogFrame(
+        RecordViewMenu::tr("Add a column"),
+        RecordViewMenu::tr("A field of the value, such as $.status or $.items[0].sku."), window);
+    QLineEdit* path = dialog->form().addLine(RecordViewMenu::tr("Path"), QStringLiteral("$."));
     path->setFont(style::font(style::Text::mono));
-    column->addWidget(path);
-    QPushButton* add =
-        endDialog(dialog, RecordViewMenu::tr("Add the column"), QLatin1StringView("primary"), [=] {
-            reading->addColumn(path->text().trimmed());
-            dialog->accept();
-        });
-    const auto validate = [path, add] {
-        const bool good = serde::JsonPath::parse(path->text().toStdString()).has_value();
-        add->setEnabled(good);
-        add->setToolTip(good ? QString() : RecordViewMenu::tr("A path must continue with .name or [0]."));
-    };
-    QObject::connect(path, &QLineEdit::textChanged, add, validate);
-    validate();
-    path->setFocus();
-    dialog->open();
+    dialog->form().addRule(path, [path] {
+        return serde::JsonPath::parse(path->text().toStdString())
+                   ? QString()
+                   : RecordViewMenu::tr("A path must continue with .name or [0].");
+    });
+    dialog->setSubmit(RecordViewMenu::tr("Add the column"), [=] {
+        reading->addColumn(path->text().trimmed());
+        dialog->accept();
+    });
+    QObject::connect(reading, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->openStandalone();
 }
 
 void fillViewMenu(QMenu* menu, TopicViewSettings* reading, QWidget* window) {

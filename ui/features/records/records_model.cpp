@@ -162,6 +162,8 @@ RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
     texts.value = record.value ? decodedCell(decoder_.decode(record, serde::RecordPart::value, valueLimit),
                                              record.value->bytes(), valueLimit)
                                : tr("null");
+    texts.keyMismatch = mismatchText(decoder_, record, serde::RecordPart::key);
+    texts.valueMismatch = mismatchText(decoder_, record, serde::RecordPart::value);
     if (paths_.empty()) return texts;
     const auto tree = decoder_.decode(record, serde::RecordPart::value).tree();
     for (const auto& path : paths_) {
@@ -172,12 +174,20 @@ RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
     return texts;
 }
 
-/// The control record type or the transaction status.
-QString RecordsModel::badge(const api::Record& record) const {
-    if (!record.control.empty()) return qt(record.control);
-    if (record.transaction_status == api::TransactionStatus::aborted) return tr("aborted");
-    if (record.transaction_status != api::TransactionStatus::pending) return {};
-    return tr("past LSO"); // The record's own transaction may already have ended.
+QString RecordsModel::mismatch(const api::Record& record, int column) const {
+    return column == key     ? texts(record).keyMismatch
+           : column == value ? texts(record).valueMismatch
+                             : QString();
+}
+
+std::pair<QString, RecordsModel::BadgeKind> RecordsModel::badge(const api::Record& record, int column) const {
+    using enum api::TransactionStatus;
+    if (column == value && !record.control.empty())
+        return {qt(record.control), record.control == "COMMIT" ? okBadge : badBadge};
+    if (column == value && record.transaction_status == aborted) return {tr("aborted"), badBadge};
+    // The record's own transaction may already have ended.
+    if (column == value && record.transaction_status == pending) return {tr("past LSO"), warningBadge};
+    return {mismatch(record, column).isEmpty() ? QString() : tr("wrong format"), badBadge};
 }
 
 /// The rows of one batch may be interleaved with records from other partitions.
@@ -246,7 +256,8 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
     case Qt::AccessibleTextRole:
         return null ? tr("null") : text(item, column);
     case Qt::ToolTipRole:
-        return toolTip(item, column);
+    case Qt::AccessibleDescriptionRole:
+        return QStringList{mismatch(item, column), toolTip(item, column)}.join(u'\n').trimmed();
     case Qt::TextAlignmentRole:
         return QVariant::fromValue(
             Qt::Alignment((isNumber(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
@@ -261,12 +272,9 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
     case noteRole:
         return null && column == value && item.key ? tr("tombstone") : QString();
     case badgeRole:
-        return column == value ? badge(item) : QString();
+        return badge(item, column).first;
     case badgeKindRole:
-        return item.control == "COMMIT"
-                   ? -1
-                   : static_cast<int>(item.control.empty() ? item.transaction_status
-                                                           : api::TransactionStatus::aborted);
+        return badge(item, column).second;
     case batchRole:
         return beginsBatch(index.row());
     }

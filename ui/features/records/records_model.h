@@ -23,8 +23,9 @@ public:
     static constexpr int nullRole = Qt::UserRole;
     /// The muted note beside "null".
     static constexpr int noteRole = Qt::UserRole + 1;
-    /// The badge before the value ("aborted"), and an api::TransactionStatus or -1 for its colours.
+    /// The badge before the text ("aborted", "wrong format"), and its BadgeKind.
     static constexpr int badgeRole = Qt::UserRole + 2, badgeKindRole = Qt::UserRole + 3;
+    enum BadgeKind { okBadge, warningBadge, badBadge };
     /// True if batches are shown and this record starts a new batch in its partition.
     static constexpr int batchRole = Qt::UserRole + 4;
     static constexpr int run = 500;
@@ -73,13 +74,15 @@ private:
     /// Cached cell texts, so that scrolling does not decode again.
     struct Texts {
         QString key, value;
+        QString keyMismatch, valueMismatch; ///< See mismatchText().
         QStringList fields;
     };
     const Texts& texts(const api::Record& record) const;
     Texts decode(const api::Record& record) const;
     QString text(const api::Record& record, int column) const;
     QString toolTip(const api::Record& record, int column) const;
-    QString badge(const api::Record& record) const;
+    QString mismatch(const api::Record& record, int column) const;
+    std::pair<QString, BadgeKind> badge(const api::Record& record, int column) const;
     bool beginsBatch(int row) const;
     void clearTextCache();
     std::vector<serde::Scalar> fieldValues(int field) const;

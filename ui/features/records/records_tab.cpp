@@ -8,6 +8,7 @@
 #include "ui/core/widgets/card.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/open_editors.h"
 #include "ui/features/records/format_text.h"
 #include "ui/features/records/produce_draft.h"
@@ -22,7 +23,6 @@
 #include <QScrollBar>
 #include <QShortcut>
 #include <QShowEvent>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QTimer>
 #include <QVBoxLayout>
@@ -114,7 +114,8 @@ void RecordsTab::buildTable() {
     table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table_->setContextMenuPolicy(Qt::CustomContextMenu);
     table_->horizontalHeader()->setSortIndicator(-1, Qt::DescendingOrder);
-    table_->setUp(&model_, {116, 36, 88, 130, -1, 84}, true);
+    table_->setUp(&model_, true);
+    table_->setStretchColumn(RecordsModel::value);
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     auto* delegate = new RecordCellDelegate(table_);
     for (int column = 0; column < RecordsModel::columns; ++column)
@@ -146,14 +147,7 @@ void RecordsTab::buildTable() {
     connect(detail_, &RecordDetail::resendRequested, this, &RecordsTab::resend);
     connect(detail_, &RecordDetail::findKeyRequested, this, &RecordsTab::findKey);
     connect(detail_, &RecordDetail::copyRequested, this, &RecordsTab::copy);
-    splitter_ = new QSplitter(Qt::Vertical, this);
-    splitter_->addWidget(card);
-    splitter_->addWidget(detail_);
-    splitter_->setStretchFactor(0, 3);
-    splitter_->setStretchFactor(1, 2);
-    splitter_->setSizes({3000, 3000}); // Overrides the size hints.
-    splitter_->setHandleWidth(8);
-    splitter_->setChildrenCollapsible(false);
+    splitter_ = makeSplitter(Qt::Vertical, card, 1, detail_, 1);
     static_cast<QVBoxLayout*>(layout())->addWidget(splitter_, 1);
 }
 
@@ -200,7 +194,7 @@ void RecordsTab::rereadIfOutdated() {
     if (isFiltered() && !recreated && !interrupted_) return;
     if (recreated)
         pageStarts_ = {Place()};
-    else if (const api::Record* record = current())
+    else if (const api::Record* record = current(); record && !(showsNewest() && table_->currentRow() == 0))
         recordToSelect_ = {record->partition, record->offset};
     histogram_->requestCounts();
     readPage();
@@ -285,6 +279,9 @@ void RecordsTab::start(api::ScanRecords scan, RecordsModel::Order order) {
     scanTimer_.start();
     table_->horizontalHeader()->setSortIndicator(-1, Qt::DescendingOrder);
     model_.start(order);
+    table_->scrollToTop();
+    for (SubjectWatch* watch : {&keySubject_, &valueSubject_})
+        watch->subject().isEmpty() ? watch->setTopic(topic_) : watch->lookUp();
     viewSettings_.recordDecoder().schemas->clear();
     detail_->clear();
     scan.topic = topic_.toStdString();
@@ -327,7 +324,7 @@ void RecordsTab::onResponse(const api::ResponseBody& response) {
 void RecordsTab::onPage(const api::RecordsResponse& page) {
     const bool stopped = lastResponse_.cancelled;
     if (!stopped) elapsedMs_ = scanTimer_.elapsed();
-    viewSettings_.recordDecoder().addSchemas(page);
+    viewSettings_.recordDecoder().addSchemas(page.schemas);
     if (!page.schemas.empty()) model_.setDecoder(viewSettings_.recordDecoder());
     model_.append(page.records);
     lastResponse_ = page;
@@ -347,7 +344,8 @@ void RecordsTab::onPage(const api::RecordsResponse& page) {
         }
     }
     if (page.finished) recordToSelect_.reset();
-    if (page.finished && !current() && model_.rowCount() > 0) table_->selectRow(0);
+    // The focus makes a row current without selecting it, and newer pages may have arrived above that row.
+    if (page.finished && !table_->selectionModel()->hasSelection()) table_->selectRow(0);
     refresh();
 }
 
@@ -414,16 +412,18 @@ void RecordsTab::refresh() {
     histogram_->showSpan(model_.times());
     refreshNotice();
     refreshPages();
-    fitTime();
     stack_->setCurrentWidget(rows > 0 ? static_cast<QWidget*>(table_) : empty_);
     detail_->setVisible(rows > 0 && current());
     if (rows == 0) refreshEmpty();
 }
 
+bool RecordsTab::showsNewest() const {
+    return std::holds_alternative<api::FromNewest>(request_.start) && pageStarts_.size() == 1;
+}
+
 qint64 RecordsTab::newRecords() const {
     // New records affect only the page at the end of the log.
-    const bool newest = std::holds_alternative<api::FromNewest>(request_.start) && pageStarts_.size() == 1;
-    if (scanId_ || !failure_.isEmpty() || !(newest || lastResponse_.next.empty())) return 0;
+    if (scanId_ || !failure_.isEmpty() || !(showsNewest() || lastResponse_.next.empty())) return 0;
     std::map<std::int32_t, std::int64_t> ends;
     for (const api::RecordPosition& end : lastResponse_.ends) ends[end.partition] = end.offset;
     if (ends.empty()) return 0;
@@ -482,15 +482,6 @@ void RecordsTab::refreshPages() {
         end = tr("There are no more records.");
     statusLine_->setPage(static_cast<int>(pageStarts_.size()), first ? tr("This is the first page.") : busy,
                          end);
-}
-
-/// Widens the time column when it includes dates.
-void RecordsTab::fitTime() {
-    if (model_.needsDates() == showsDates_) return;
-    showsDates_ = model_.needsDates();
-    const QString widest = showsDates_ ? u"0000-00-00 00:00:00.000"_s : u"00:00:00.000"_s;
-    const int width = QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(widest);
-    table_->setColumnWidth(RecordsModel::time, width + 22);
 }
 
 void RecordsTab::refreshEmpty() {

@@ -5,6 +5,7 @@
 #include "ui/core/panes/cluster_context.h"
 #include "ui/features/records/records_model.h"
 #include "ui/features/records/scan_bar.h"
+#include "ui/features/records/subject_watch.h"
 #include "ui/features/records/topic_snapshot.h"
 
 #include <QElapsedTimer>
@@ -38,6 +39,8 @@ public:
     void stop();
     /// Reads the partition from this offset and selects the record.
     void goTo(int partition, qint64 offset);
+    /// Searches all partitions for the records with this key.
+    void showKey(const std::vector<base::Byte>& key);
     /// Reads only this partition, from the scan bar's start position.
     void showPartition(int partition);
     /// Handles Ctrl+F: searches the detail view if it has the focus, or else focuses the filter.
@@ -55,12 +58,14 @@ private:
 
     void buildTable();
     void connectDisplaySettings();
+    void watchSubject(SubjectWatch& watch, serde::RecordPart part);
     void showColumns();
     void showHeaderMenu(const QPoint& at);
     void addKeys();
     void connectBridge();
     void readPage();
-    /// Runs the current scan again if the topic has changed since. The selected record stays selected.
+    /// Runs the current scan again if the topic has changed since. The selected record stays selected,
+    /// unless it was the newest.
     void rereadIfOutdated();
     /// Cancels the scan and clears the table. `problem` says why the scan bar's request is invalid.
     void rejectRequest(const QString& problem);
@@ -76,10 +81,10 @@ private:
     void refreshResend();
     bool isFiltered() const;
     void refreshEmpty();
-    void fitTime();
     QString statusText() const;
     /// The topic's record count, as last reported by the engine.
     qint64 records() const;
+    bool showsNewest() const;
     /// The number of records written since the scan that this page would show.
     qint64 newRecords() const;
     const api::Record* current() const;
@@ -103,6 +108,8 @@ private:
     QString rejectReason_;     ///< Why the last request was rejected, or empty.
     bool interrupted_ = false; ///< Whether the cluster stopped after that scan.
     TopicViewSettings viewSettings_;
+    SubjectWatch keySubject_{cluster_.bridge(), serde::RecordPart::key, nullptr};
+    SubjectWatch valueSubject_{cluster_.bridge(), serde::RecordPart::value, nullptr};
     RecordsModel model_;
     ScanBar* scanBar_ = nullptr;
     TimeStrip* histogram_ = nullptr;
@@ -123,7 +130,6 @@ private:
     QElapsedTimer scanTimer_;
     qint64 elapsedMs_ = 0;
     bool started_ = false;
-    bool showsDates_ = false;
     std::optional<std::pair<int, qint64>> recordToSelect_; ///< The record to select when it arrives.
 };
 

@@ -50,6 +50,9 @@ void RecordsTab::connectDisplaySettings() {
     const auto decode = [this] { model_.setDecoder(viewSettings_.recordDecoder()); };
     const auto batches = [this] { model_.showBatches(viewSettings_.readOptions().batches); };
     connect(&viewSettings_, &TopicViewSettings::decodersChanged, this, decode);
+    connect(&viewSettings_, &TopicViewSettings::subjectsChanged, this, decode);
+    watchSubject(keySubject_, serde::RecordPart::key);
+    watchSubject(valueSubject_, serde::RecordPart::value);
     connect(&viewSettings_, &TopicViewSettings::columnsChanged, this, &RecordsTab::showColumns);
     connect(&viewSettings_, &TopicViewSettings::readOptionsChanged, this, batches);
     connect(detail_, &RecordDetail::filterRequested, this, [this](const QString& filter) {
@@ -65,6 +68,14 @@ void RecordsTab::connectDisplaySettings() {
     showColumns();
 }
 
+void RecordsTab::watchSubject(SubjectWatch& watch, serde::RecordPart part) {
+    connect(&watch, &SubjectWatch::changed, this, [this, &watch, part] {
+        std::optional<RecordDecoder::Subject> subject;
+        if (watch.schema()) subject = {watch.subject().toStdString(), watch.schema()->source.type};
+        viewSettings_.setSubject(part, std::move(subject));
+    });
+}
+
 /// Field columns are placed before the value column.
 void RecordsTab::showColumns() {
     model_.setFields(viewSettings_.columns());
@@ -72,8 +83,6 @@ void RecordsTab::showColumns() {
     for (int column = RecordsModel::columns; column < model_.columnCount(); ++column) {
         table_->setItemDelegateForColumn(column, table_->itemDelegateForColumn(RecordsModel::value));
         header->moveSection(header->visualIndex(column), header->visualIndex(RecordsModel::value));
-        table_->setColumnWidth(
-            column, std::max(fontMetrics().averageCharWidth() * 14, header->sectionSizeHint(column)));
     }
 }
 
@@ -137,7 +146,11 @@ void RecordsTab::findKey() {
     const api::Record* record = current();
     if (!record || !record->key) return;
     const base::Bytes key = record->key->bytes();
-    scanBar_->searchKey({key.begin(), key.end()});
+    showKey({key.begin(), key.end()});
+}
+
+void RecordsTab::showKey(const std::vector<base::Byte>& key) {
+    scanBar_->searchKey(key);
     read();
 }
 

@@ -1,41 +1,29 @@
 #include "ui/features/records/result_line.h"
 
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
-#include "ui/core/widgets/elided_label.h"
-
-#include <QHBoxLayout>
-#include <QPushButton>
+#include "ui/core/panes/page_parts.h"
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 ResultLine::ResultLine(QWidget* parent) : QWidget(parent) {
-    text_ = new ElidedLabel(this);
-    style::styleLabel(text_, style::Text::caption, style::Tone::muted);
+    text_ = makeSummary(this, style::Text::caption);
     text_->setAccessibleName(tr("Scan progress"));
-    page_ = new QLabel(this);
-    style::styleLabel(page_, style::Text::caption, style::Tone::muted);
+    page_ = makeLabel({}, this, style::Text::caption, style::Tone::muted);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     const auto link = [&](const QString& text, auto signal) {
-        auto* button = new QPushButton(text, this);
-        style::setKind(button, "link"_L1);
-        connect(button, &QPushButton::clicked, this, signal);
-        return button;
+        return makeLinkButton(text, "", this, std::bind_front(signal, this));
     };
     notice_ = link({}, &ResultLine::readRequested);
     previous_ = link(u"‹"_s, &ResultLine::previousRequested);
     previous_->setAccessibleName(tr("Previous page"));
     next_ = link(u"›"_s, &ResultLine::nextRequested);
     next_->setAccessibleName(tr("Next page"));
-    view_ = new QPushButton(tr("View"), this);
-    style::setKind(view_, "link"_L1);
+    view_ = makeLinkButton(tr("View"), "recordView", this, [this] {
+        emit viewMenuRequested(view_->mapToGlobal(QPoint(0, view_->height())));
+    });
     view_->setToolTip(tr("Formats, columns, isolation level and control records"));
-    connect(view_, &QPushButton::clicked, this,
-            [this] { emit viewMenuRequested(view_->mapToGlobal(QPoint(0, view_->height()))); });
     export_ = link({}, &ResultLine::exportRequested);
     resend_ = link(tr("Resend…"), &ResultLine::resendRequested);
     row->addWidget(notice_);

@@ -51,6 +51,11 @@ QString TopicViewSettings::choose(Part part, const QString& spec) {
     return {};
 }
 
+void TopicViewSettings::setSubject(Part part, std::optional<RecordDecoder::Subject> subject) {
+    (part == key ? decoder_.keySubject : decoder_.valueSubject) = std::move(subject);
+    emit subjectsChanged();
+}
+
 void TopicViewSettings::addColumn(const QString& path) {
     if (path.isEmpty() || columns_.contains(path) || columns_.size() >= maxFieldColumns) return;
     columns_ << path;

@@ -29,6 +29,8 @@ public:
     const RecordDecoder& recordDecoder() const { return decoder_; }
     /// Sets a decoder from a serde::Decoder::from_spec() spec. Returns an error message, empty on success.
     QString choose(Part part, const QString& spec);
+    /// Sets the subject that the records are checked against. It is not stored.
+    void setSubject(Part part, std::optional<RecordDecoder::Subject> subject);
 
     /// The custom columns, as JSON paths into the value, such as "$.status".
     const QStringList& columns() const { return columns_; }
@@ -45,6 +47,7 @@ public:
 
 signals:
     void decodersChanged();
+    void subjectsChanged();
     void columnsChanged();
     void readOptionsChanged();
     void filtersChanged();

@@ -62,7 +62,7 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
     if (const auto* failed = response.get_if<api::Failed>()) return finishTopic(failureMessage(*failed));
     const auto* page = response.get_if<api::RecordsResponse>();
     if (!page) return;
-    settings_->recordDecoder().addSchemas(*page);
+    settings_->recordDecoder().addSchemas(page->schemas);
     for (const api::Record& record : page->records) addHit(record);
     result_.scanned = scannedBefore_ + page->scanned;
     if (page->total > 0)
