@@ -6,7 +6,6 @@
 #include "ui/features/partitions/partition_detail.h"
 
 #include "ui/core/panes/dialog_frame.h"
-#include <QInputDialog>
 #include <algorithm>
 
 namespace ui {
