@@ -1,6 +1,5 @@
 #include "ui/core/models/lines_model.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/status_pill.h"
 
 #include <QSet>
 

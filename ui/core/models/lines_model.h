@@ -10,6 +10,14 @@
 
 namespace ui {
 
+/// An item whose value for this role is a pillValue() is drawn as a status pill with its display text.
+inline constexpr int pillRole = Qt::UserRole + 100;
+/// Optional muted text after the pill.
+inline constexpr int pillNoteRole = Qt::UserRole + 101;
+inline QVariant pillValue(const style::StateColors& colors) {
+    return QVariant::fromValue(&colors);
+}
+
 /// One cell. It sorts by `order` if that is valid, otherwise by `text`.
 struct LineCell {
     QString text;

@@ -14,7 +14,6 @@
 #include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSettings>
-#include <QtMath>
 #include <algorithm>
 #include <span>
 
@@ -106,7 +105,7 @@ void DataTable::measureCell(const QModelIndex& cell) {
     Column& column = columns_[static_cast<std::size_t>(cell.column())];
     column.content = std::max(column.content, width);
     if (cell.data(pillRole).isValid())
-        column.minimum = std::max(column.minimum, std::min(width, qCeil(badgeWidth(text)) + 14));
+        column.minimum = std::max(column.minimum, std::min(width, qRound(badgeWidth(text)) + 15));
     else if (!text.isEmpty() && text.size() <= max_time_length && text.front().isDigit())
         column.minimum = std::max(column.minimum, width);
 }

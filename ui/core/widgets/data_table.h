@@ -11,7 +11,6 @@
 #include <QSet>
 #include <QTableView>
 #include <QTimer>
-#include <initializer_list>
 #include <vector>
 
 namespace ui {
@@ -19,9 +18,6 @@ namespace ui {
 class DataTable : public QTableView {
     Q_OBJECT
 public:
-    /// Obsolete: the values are ignored.
-    using Widths = std::initializer_list<int>;
-
     /// `name` is the settings key for column widths, order and sorting. If it is empty, nothing is stored.
     explicit DataTable(const QString& name, QWidget* parent = nullptr);
 
@@ -29,11 +25,6 @@ public:
     void setUp(QAbstractItemModel* model, bool sortable);
     /// Gives all spare width to this column.
     void setStretchColumn(int column) { stretchColumn_ = column; }
-    void setUp(QAbstractItemModel* model, Widths, bool sortable) { setUp(model, sortable); }
-    void fit(int, const QString&) {}
-    void fitFirst(int) {}
-    void growWithCells(int, int) {}
-    void fitTexts() {}
     /// The table as RFC 4180 CSV with a header line, sorted and filtered as displayed.
     QByteArray csv() const;
     /// The model's current row, or -1 if there is none.

@@ -49,12 +49,6 @@ QBoxLayout* filterBar(QLineEdit* filter, std::initializer_list<QWidget*> options
     return row;
 }
 
-QLineEdit* makeFilterLine(const QString& placeholder, const QString& name, QWidget* parent) {
-    auto* line = new FilterEdit(name, parent);
-    line->setPlaceholderText(placeholder);
-    return line;
-}
-
 QButtonGroup* addSegments(QBoxLayout& row, const QList<std::pair<int, QString>>& buttons, int checked,
                           QWidget* parent) {
     auto* group = new QButtonGroup(parent);

@@ -28,9 +28,6 @@ protected:
 QBoxLayout* filterBar(QLineEdit* filter, std::initializer_list<QWidget*> options = {},
                       std::initializer_list<QWidget*> actions = {});
 
-/// Obsolete. Creates a filter field of limited width. `name` is the accessible name.
-QLineEdit* makeFilterLine(const QString& placeholder, const QString& name, QWidget* parent);
-
 /// Appends one exclusive button per id to `row`, with `checked` selected.
 QButtonGroup* addSegments(QBoxLayout& row, const QList<std::pair<int, QString>>& buttons, int checked,
                           QWidget* parent);

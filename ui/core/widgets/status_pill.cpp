@@ -3,7 +3,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/painting.h"
 
-#include <QtMath>
+#include <cmath>
 
 namespace ui {
 namespace {
@@ -11,10 +11,6 @@ namespace {
 constexpr int pill_margin = 6;
 
 } // namespace
-
-QVariant pillValue(const style::StateColors& colors) {
-    return QVariant::fromValue(&colors);
-}
 
 void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                          const QModelIndex& index) const {
@@ -34,14 +30,14 @@ void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->setPen(style::colors().textMuted);
     painter->drawText(rest, Qt::AlignVCenter,
                       painter->fontMetrics().elidedText(index.data(pillNoteRole).toString(), Qt::ElideRight,
-                                                        qCeil(rest.width())));
+                                                        qRound(std::ceil(rest.width()))));
     painter->restore();
 }
 
 QSize PillDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
     QSize size = QStyledItemDelegate::sizeHint(option, index);
     if (!index.data(pillRole).isValid()) return size;
-    size.setWidth(qCeil(badgeWidth(index.data().toString())) + 2 * pill_margin);
+    size.setWidth(qRound(std::ceil(badgeWidth(index.data().toString()))) + 2 * pill_margin);
     if (const QString note = index.data(pillNoteRole).toString(); !note.isEmpty())
         size.rwidth() +=
             pill_margin + QFontMetrics(style::font(style::Text::caption)).horizontalAdvance(note);
@@ -56,7 +52,7 @@ StatusPill::StatusPill(QWidget* parent) : QLabel(parent) {
 void StatusPill::set(const QString& text, const style::StateColors& colors) {
     colors_ = &colors;
     setText(text);
-    setFixedSize(qCeil(badgeWidth(text)), fontMetrics().height() + 8);
+    setFixedSize(qRound(std::ceil(badgeWidth(text))), fontMetrics().height() + 8);
     setVisible(!text.isEmpty());
     update();
 }

@@ -1,19 +1,14 @@
 #pragma once
 // The one way to show a state: a dot and a word on a tinted background. The colors must refer into
-// style::colors(), as the results of stateColors() do. In a TableCard, use pillCell(). UI thread.
+// style::colors(), as the results of stateColors() do. A model asks for one with pillCell() or pillRole. UI
+// thread.
 
-#include "ui/core/style/colors.h"
+#include "ui/core/models/lines_model.h"
 
 #include <QLabel>
 #include <QStyledItemDelegate>
 
 namespace ui {
-
-/// An item whose value for this role is a pillValue() is drawn as a pill with its display text.
-inline constexpr int pillRole = Qt::UserRole + 100;
-/// Optional muted text after the pill.
-inline constexpr int pillNoteRole = Qt::UserRole + 101;
-QVariant pillValue(const style::StateColors& colors);
 
 /// Draws items with a pillRole as pills, and all others as usual. It is DataTable's default delegate.
 class PillDelegate : public QStyledItemDelegate {

@@ -19,9 +19,6 @@ public:
     /// `name` is the DataTable's settings key. `title` is the accessible name.
     TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
               QWidget* parent);
-    TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
-              DataTable::Widths, QWidget* parent)
-        : TableCard(name, title, std::move(columns), parent) {}
     /// Shows a model that sorts and filters itself, so set() and the filters do not apply.
     TableCard(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn,
               QWidget* parent);

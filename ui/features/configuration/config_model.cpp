@@ -1,9 +1,9 @@
 #include "ui/features/configuration/config_model.h"
 
+#include "ui/core/models/lines_model.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/status_pill.h"
 #include "ui/features/configuration/config_rules.h"
 
 #include <algorithm>

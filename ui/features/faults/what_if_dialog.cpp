@@ -5,6 +5,7 @@
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
+#include "ui/core/panes/poller.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
@@ -12,7 +13,6 @@
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/prediction_view.h"
 #include "ui/features/groups/group_page_text.h"
-#include "ui/features/groups/group_poller.h"
 
 #include <QTabWidget>
 
@@ -75,7 +75,6 @@ void WhatIfDialog::show(ClusterContext& cluster, QWidget* parent) {
 
 WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidget* parent)
     : DialogFrame(tr("What if…"), {}, parent), cluster_(cluster),
-      groupPoller_(new GroupPoller(cluster, *this)),
       groups_({{tr("Group")}, {tr("Members")}, {tr("Afterwards")}}) {
     setObjectName(u"whatIf"_s);
     scenarioCombo_ = withName(form().add(tr("Failure to simulate"), new QComboBox), "whatIfChoice");
@@ -99,8 +98,8 @@ WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidg
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, soon);
-    connect(groupPoller_, &GroupPoller::changed, this, &WhatIfDialog::refresh);
-    groupPoller_->startPolling({});
+    auto* poller = new Poller(cluster, *this, [] { return api::DescribeGroups{}; });
+    poller->bind(&api::GroupsResponse::groups, describedGroups_, [this] { refresh(); });
     refresh();
 }
 
@@ -166,12 +165,12 @@ void WhatIfDialog::refresh() {
 }
 
 void WhatIfDialog::showGroups(const api::Loss& loss, const api::WhatIf& prediction) {
-    const auto hit = api::affected_groups(cluster_.bridge().rows(), loss, prediction, groupPoller_->groups());
+    const auto hit = api::affected_groups(cluster_.bridge().rows(), loss, prediction, describedGroups_);
     std::vector<Line> lines;
     QStringList names;
     for (const api::GroupOutcome& outcome : hit) {
         QStringList members;
-        for (const api::Group& group : groupPoller_->groups())
+        for (const api::Group& group : describedGroups_)
             for (const api::GroupMember& member : group.members)
                 if (group.id == outcome.group) members << qt(member.client_id);
         members.removeDuplicates();

@@ -15,7 +15,6 @@ namespace ui {
 
 class DataTable;
 class ElidedLabel;
-class GroupPoller;
 class PredictionView;
 
 /// The predicted outcome of each partition, worst first.
@@ -59,7 +58,7 @@ private:
     PredictionView* predictionView_ = nullptr;
     OutcomeModel model_;
     DataTable* table_ = nullptr;
-    GroupPoller* groupPoller_ = nullptr;
+    std::vector<api::Group> describedGroups_;
     LinesModel groups_;
     QTabWidget* tabs_ = nullptr;
     ElidedLabel* detectionLabel_ = nullptr;

@@ -53,8 +53,8 @@ GuideWindow* GuideWindow::showFor(QWidget* window, const GuideLink& link) {
 
 GuideWindow::GuideWindow(QWidget* parent)
     : QDialog(parent), back_(new QToolButton(this)), forward_(new QToolButton(this)),
-      search_(makeFilterLine(tr("Search the guide (Ctrl+F)"), tr("Search the guide"), this)),
-      matches_(new QLabel(this)), list_(new QTreeWidget(this)), browser_(new GuideBrowser(this)) {
+      search_(new FilterEdit(tr("Search the guide"), this)), matches_(new QLabel(this)),
+      list_(new QTreeWidget(this)), browser_(new GuideBrowser(this)) {
     setObjectName(u"guide"_s);
     setWindowTitle(tr("User guide"));
     resize(QSize(1040, 680).boundedTo(screen()->availableSize()));

@@ -68,7 +68,7 @@ QString idOf(const api::Client& client) {
 } // namespace
 
 ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    filter_ = makeFilterLine(tr("Filter (Ctrl+F)"), tr("Filter clients"), this);
+    filter_ = new FilterEdit(tr("Filter clients"), this);
     inspectButton_ = makeButton(tr("Capture requests"), "inspectClient", this, [this] {
         if (clients_.contains(list_->key()))
             cluster_.go(u"wire"_s, {u"client"_s, qt(clients_.at(list_->key()).name.id)});
@@ -86,7 +86,7 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
                                              {tr("AZ")},
                                              {tr("Listener")},
                                              {tr("Principal")}},
-                                            {-140, 60, 170, 70, 85, 85, 70, 70, 40, 95, 140}, this),
+                                            this),
                       1);
     column->addWidget(findings_ = new Card(tr("Findings"), this));
     findings_->body()->addWidget(adviceLabel_ = new QLabel(findings_));
@@ -112,11 +112,6 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     connect(&list_->table(), &DataTable::rowActivated, inspectButton_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"cluster.connect"_s); });
     refresh();
-}
-
-bool ClientsPage::find() {
-    filter_->setFocus();
-    return true;
 }
 
 void ClientsPage::refresh() {

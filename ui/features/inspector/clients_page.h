@@ -16,7 +16,6 @@ class ClientsPage : public Page {
     Q_OBJECT
 public:
     explicit ClientsPage(ClusterContext& cluster, QWidget* parent = nullptr);
-    bool find() override;
 
 private:
     void refresh();

@@ -88,7 +88,7 @@ QLayout* CompareDialog::makeFilterRow() {
             segments.push_back({static_cast<int>(list.type), title});
     types_ = addSegments(*row, segments, allResourceTypes, this);
     row->addStretch();
-    row->addWidget(filter_ = makeFilterLine(tr("Filter differences"), tr("Filter differences"), this), 1);
+    row->addWidget(filter_ = new FilterEdit(tr("Filter differences"), this), 1);
     filter_->setObjectName(u"filter"_s);
     connect(types_, &QButtonGroup::idClicked, this, &CompareDialog::showDifferences);
     connect(filter_, &QLineEdit::textChanged, this, &CompareDialog::showDifferences);

@@ -27,6 +27,7 @@ constexpr int copyProgressSteps = 1000;
 class FractionDelegate final : public CellDelegate {
 public:
     using CellDelegate::CellDelegate;
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {170, 0}; }
 
 private:
     void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
@@ -61,10 +62,9 @@ CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, 
     column->addWidget(figures_ = makePlainLabel("figures", style::Tone::muted, this));
     column->addWidget(problem_ = makePlainLabel("problem", style::Tone::warning, this));
     problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    topics_ =
-        new TableCard(u"copiedTopics"_s, tr("Topics"),
-                      {{tr("Topic")}, {tr("Progress")}, {tr("Records written"), true}, {tr("Verification")}},
-                      {200, 170, 130, -200}, this);
+    topics_ = new TableCard(
+        u"copiedTopics"_s, tr("Topics"),
+        {{tr("Topic")}, {tr("Progress")}, {tr("Records written"), true}, {tr("Verification")}}, this);
     topics_->table().setItemDelegateForColumn(1, new FractionDelegate(topics_));
     column->addWidget(topics_, 1);
     column->addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));

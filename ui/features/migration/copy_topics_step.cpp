@@ -45,7 +45,7 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     table->setAccessibleName(tr("Topics to copy"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table->setTextElideMode(Qt::ElideMiddle);
-    table->setUp(&checked_, {-200, 90, 130, 100}, false);
+    table->setUp(&checked_, false);
     checked_.toggleOnSpace(*table);
     card->body()->addWidget(table);
     auto* all = makeDialogButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });

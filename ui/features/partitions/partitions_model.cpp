@@ -4,10 +4,10 @@
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/lines_model.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/status_pill.h"
 
 #include <algorithm>
 #include <array>
