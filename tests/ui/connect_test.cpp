@@ -1,6 +1,6 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/features/home/connect_snippets.h"
 
 #include <QClipboard>

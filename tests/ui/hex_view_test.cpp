@@ -1,5 +1,5 @@
 #include "support/test_program.h"
-#include "ui/core/widgets/hex_view.h"
+#include "ui/core/editors/hex_view.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -2,8 +2,8 @@
 
 #include "support/scenes.h"
 #include "support/test_program.h"
+#include "ui/core/editors/pair_table.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/widgets/pair_table.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"

@@ -2,11 +2,11 @@
 
 #include "base/hash.h"
 #include "support/test_program.h"
+#include "ui/core/editors/pair_table.h"
+#include "ui/core/editors/time_edit.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/core/widgets/pair_table.h"
-#include "ui/core/widgets/time_edit.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"

@@ -1,10 +1,10 @@
 #include "ui/shell/main_window.h"
 
 #include "base/process/shutdown.h"
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/style/icons.h"
-#include "ui/core/widgets/open_editors.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/background.h"
 #include "ui/shell/bottom_panel.h"

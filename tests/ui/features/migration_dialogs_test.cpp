@@ -2,7 +2,7 @@
 
 #include "migration_fixture.h"
 #include "support/test_program.h"
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/features/migration/cluster_picker.h"
 #include "ui/features/migration/copy_progress_dialog.h"
 #include "ui/features/migration/copy_text.h"

@@ -2,7 +2,7 @@
 
 #include "features/sql/api/sql_row.h"
 #include "support/test_program.h"
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/features/page_fixture.h"
 #include "ui/features/sql/sql_editor.h"
 #include "ui/features/sql/sql_history.h"

@@ -1,8 +1,8 @@
 #include "ui/core/panes/dialog_frame.h"
 
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/widgets/elided_label.h"
-#include "ui/core/widgets/open_editors.h"
 
 #include <QKeyEvent>
 #include <QScreen>

@@ -1,7 +1,7 @@
 #include "ui/core/panes/dialogs.h"
 
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/open_editors.h"
 
 #include <QCoreApplication>
 #include <QDialogButtonBox>

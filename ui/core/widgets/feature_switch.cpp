@@ -1,8 +1,8 @@
 #include "ui/core/widgets/feature_switch.h"
 
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/empty_state.h"
 
 #include <QBoxLayout>

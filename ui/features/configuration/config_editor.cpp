@@ -1,12 +1,12 @@
 #include "ui/features/configuration/config_editor.h"
 
 #include "api/analysis/destructive_configs.h"
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/widgets/open_editors.h"
 #include "ui/features/configuration/config_delegate.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/config_value_editor.h"

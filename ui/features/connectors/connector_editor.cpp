@@ -1,7 +1,7 @@
 #include "ui/features/connectors/connector_editor.h"
 
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/open_editors.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"

@@ -1,10 +1,10 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/time_edit.h"
 #include "ui/features/groups/group_page_text.h"
 
 #include <algorithm>

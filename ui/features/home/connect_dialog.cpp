@@ -3,6 +3,7 @@
 #include "api/client_config.h"
 #include "api/commands/topic_commands.h"
 #include "api/rows/schema_registry_row.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"
@@ -11,7 +12,6 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/copy_field.h"
 #include "ui/features/home/connect_snippets.h"
 #include "ui/features/home/default_port.h"
 

@@ -1,10 +1,10 @@
 #include "ui/features/home/external_client_config.h"
 
 #include "api/client_config.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/copy_field.h"
 
 #include <QCoreApplication>
 #include <QDialog>

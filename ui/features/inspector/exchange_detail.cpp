@@ -2,7 +2,7 @@
 
 #include "kafka/capture/frames.h"
 #include "kafka/wire/api_table.h"
-#include "ui/core/widgets/hex_view.h"
+#include "ui/core/editors/hex_view.h"
 #include "ui/features/inspector/latency_bar.h"
 
 #include <QAbstractButton>

@@ -1,10 +1,10 @@
 #include "ui/features/migration/copy_wizard.h"
 
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/copy_field.h"
 #include "ui/features/migration/cluster_picker.h"
 #include "ui/features/migration/copy_progress_dialog.h"
 #include "ui/features/migration/copy_topics_step.h"

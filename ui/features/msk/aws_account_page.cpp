@@ -1,7 +1,7 @@
 #include "ui/features/msk/aws_account_page.h"
 
 #include "aws/types/kafka.h"
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 
 #include <QCheckBox>
 #include <QGridLayout>

@@ -2,8 +2,8 @@
 
 #include "aws/types/iam.h"
 #include "aws/types/kafka.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/drafts.h"
-#include "ui/core/widgets/copy_field.h"
 
 #include <QJsonDocument>
 #include <QPlainTextEdit>

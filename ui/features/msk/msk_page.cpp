@@ -1,6 +1,6 @@
 #include "ui/features/msk/msk_page.h"
 
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/features/msk/configurations_tab.h"
 

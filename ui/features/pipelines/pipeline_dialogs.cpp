@@ -1,8 +1,8 @@
 #include "ui/features/pipelines/pipeline_dialogs.h"
 
+#include "ui/core/editors/time_edit.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/time_edit.h"
 #include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/function_fields.h"
 

@@ -1,14 +1,14 @@
 #include "ui/features/records/produce_dock.h"
 
 #include "base/hash.h"
+#include "ui/core/editors/open_editors.h"
+#include "ui/core/editors/pair_table.h"
+#include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/widgets/open_editors.h"
-#include "ui/core/widgets/pair_table.h"
-#include "ui/core/widgets/time_edit.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_draft.h"
 

@@ -1,10 +1,10 @@
 #include "ui/features/records/record_detail.h"
 
+#include "ui/core/editors/hex_view.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/widgets/hex_view.h"
 #include "ui/features/records/format_text.h"
 #include "ui/features/records/record_view_menu.h"
 

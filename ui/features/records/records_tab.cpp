@@ -1,5 +1,6 @@
 #include "ui/features/records/records_tab.h"
 
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/reasons.h"
@@ -9,7 +10,6 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/layouts.h"
-#include "ui/core/widgets/open_editors.h"
 #include "ui/features/records/format_text.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/record_delegate.h"

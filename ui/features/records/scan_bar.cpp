@@ -1,10 +1,10 @@
 #include "ui/features/records/scan_bar.h"
 
+#include "ui/core/editors/time_edit.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
-#include "ui/core/widgets/time_edit.h"
 #include "ui/features/records/format_text.h"
 
 #include <QComboBox>

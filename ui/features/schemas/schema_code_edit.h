@@ -1,7 +1,7 @@
 #pragma once
 // Shows or edits the text of a schema, with highlighting for JSON and Protobuf. UI thread.
 
-#include "ui/core/widgets/code_edit.h"
+#include "ui/core/editors/code_edit.h"
 
 namespace ui {
 

@@ -2,11 +2,11 @@
 
 #include "api/commands/schema_commands.h"
 #include "serde/schema/schema.h"
+#include "ui/core/editors/open_editors.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/widgets/open_editors.h"
 #include "ui/features/schemas/reference_table.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_code_edit.h"

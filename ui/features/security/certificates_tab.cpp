@@ -1,8 +1,8 @@
 #include "ui/features/security/certificates_tab.h"
 
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/widgets/copy_field.h"
 #include "ui/features/security/password.h"
 #include "ui/features/security/security_list.h"
 

@@ -3,7 +3,7 @@
 
 #include "features/sql/api/sql_completion.h"
 #include "features/sql/api/sql_script.h"
-#include "ui/core/widgets/code_edit.h"
+#include "ui/core/editors/code_edit.h"
 
 class QCompleter;
 class QStandardItemModel;

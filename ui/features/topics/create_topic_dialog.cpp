@@ -1,9 +1,9 @@
 #include "ui/features/topics/create_topic_dialog.h"
 
+#include "ui/core/editors/pair_table.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
 #include "ui/core/panes/reasons.h"
-#include "ui/core/widgets/pair_table.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/quantity_edit.h"
 #include "ui/features/storage/tiering_fields.h"

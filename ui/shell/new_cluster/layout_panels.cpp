@@ -1,7 +1,7 @@
 #include "ui/shell/new_cluster/layout_panels.h"
 
+#include "ui/core/editors/copy_field.h"
 #include "ui/core/style/colors.h"
-#include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/core/widgets/layouts.h"
 

@@ -1,4 +1,4 @@
-#include "ui/core/widgets/time_edit.h"
+#include "ui/core/editors/time_edit.h"
 
 #include "ui/core/style/theme.h"
 

@@ -1,4 +1,4 @@
-#include "ui/core/widgets/hex_view.h"
+#include "ui/core/editors/hex_view.h"
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"

@@ -1,4 +1,4 @@
-#include "ui/core/widgets/open_editors.h"
+#include "ui/core/editors/open_editors.h"
 
 #include <QApplication>
 #include <QPointer>

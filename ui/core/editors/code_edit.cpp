@@ -1,4 +1,4 @@
-#include "ui/core/widgets/code_edit.h"
+#include "ui/core/editors/code_edit.h"
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"

@@ -1,4 +1,4 @@
-#include "ui/core/widgets/copy_field.h"
+#include "ui/core/editors/copy_field.h"
 
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"

@@ -1,4 +1,4 @@
-#include "ui/core/widgets/pair_table.h"
+#include "ui/core/editors/pair_table.h"
 
 #include "ui/core/style/theme.h"
 
