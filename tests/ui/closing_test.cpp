@@ -5,10 +5,11 @@
 #include "ui/shell/closing.h"
 
 #include <QCheckBox>
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QDir>
 #include <QLabel>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 
 using namespace Qt::StringLiterals;
@@ -22,9 +23,10 @@ int promptCount() {
     return n;
 }
 
-void answer(support::WindowFixture& f, QMessageBox::ButtonRole role) {
-    auto* box = f.find<QMessageBox>("askStop");
-    QVERIFY(box);
+void answer(support::WindowFixture& f, QDialogButtonBox::ButtonRole role) {
+    auto* dialog = f.find<QDialog>("askStop");
+    QVERIFY(dialog);
+    auto* box = dialog->findChild<QDialogButtonBox*>();
     for (QAbstractButton* button : box->buttons())
         if (box->buttonRole(button) == role) QTest::mouseClick(button, Qt::LeftButton);
 }
@@ -78,14 +80,14 @@ private slots:
         QVERIFY(!f.window().close());
         QVERIFY(!f.window().close());
         QCOMPARE(promptCount(), 1);
-        answer(f, QMessageBox::AcceptRole);
+        answer(f, QDialogButtonBox::AcceptRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
         QTRY_VERIFY(!f.window().isVisible());
     }
     void quitting_works_while_a_cluster_is_being_closed() {
         support::WindowFixture f;
         f.window().closeCluster(f.openRunning());
-        answer(f, QMessageBox::AcceptRole);
+        answer(f, QDialogButtonBox::AcceptRole);
         emit f.window().background().quitRequested();
         QTRY_VERIFY(!f.window().isVisible());
     }
@@ -94,14 +96,14 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         const QString promise = u"Acknowledged records stay on disk"_s;
         f.window().closeCluster(cluster);
-        QVERIFY(f.find<QMessageBox>("askStop")->informativeText().contains(promise));
-        answer(f, QMessageBox::RejectRole);
+        QVERIFY(f.find<QLabel>("stopEffects")->text().contains(promise));
+        answer(f, QDialogButtonBox::RejectRole);
         QTRY_COMPARE(promptCount(), 0);
         cluster.bridge().submit(api::LosePower{});
         QTRY_VERIFY(!cluster.bridge().faults().empty());
-        QTRY_VERIFY(!f.find<QMessageBox>("askStop"));
+        QTRY_VERIFY(!f.find<QDialog>("askStop"));
         f.window().closeCluster(cluster);
-        const QString shownText = f.find<QMessageBox>("askStop")->informativeText();
+        const QString shownText = f.find<QLabel>("stopEffects")->text();
         QVERIFY(!shownText.contains(promise));
         QVERIFY(shownText.contains(u"A power loss fault is active"_s));
     }
@@ -109,7 +111,7 @@ private slots:
         support::WindowFixture f;
         f.openRunning();
         f.window().close();
-        answer(f, QMessageBox::RejectRole);
+        answer(f, QDialogButtonBox::RejectRole);
         QVERIFY(f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
     }
@@ -118,7 +120,7 @@ private slots:
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return true; });
         f.window().close();
-        answer(f, QMessageBox::ActionRole);
+        answer(f, QDialogButtonBox::ActionRole);
         QVERIFY(!f.window().isVisible());
         QVERIFY(!QApplication::quitOnLastWindowClosed());
         QVERIFY(f.window().background().icon().isVisible());
@@ -194,8 +196,8 @@ private slots:
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return false; });
         f.window().close();
-        QVERIFY(f.find<QMessageBox>("askStop")->informativeText().contains(u"no system tray"_s));
-        answer(f, QMessageBox::ActionRole);
+        QVERIFY(f.find<QLabel>("stopEffects")->text().contains(u"no system tray"_s));
+        answer(f, QDialogButtonBox::ActionRole);
         QVERIFY(f.window().isMinimized());
         QVERIFY(f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
@@ -222,8 +224,8 @@ private slots:
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return true; });
         f.window().close();
-        f.find<QMessageBox>("askStop")->checkBox()->click();
-        answer(f, QMessageBox::ActionRole);
+        f.find<QDialog>("askStop")->findChild<QCheckBox*>()->click();
+        answer(f, QDialogButtonBox::ActionRole);
         QTRY_COMPARE(promptCount(), 0);
         QCOMPARE(ui::whenClosed(), ui::WhenClosed::keep_running);
         f.window().background().restoreWindow();
@@ -233,7 +235,7 @@ private slots:
         f.window().background().restoreWindow();
         f.window().quit();
         QCOMPARE(promptCount(), 1);
-        answer(f, QMessageBox::AcceptRole);
+        answer(f, QDialogButtonBox::AcceptRole);
         QTRY_VERIFY(!f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
     }
@@ -242,7 +244,7 @@ private slots:
         f.openRunning();
         f.session().hold_stop();
         f.window().close();
-        answer(f, QMessageBox::AcceptRole);
+        answer(f, QDialogButtonBox::AcceptRole);
         QTRY_VERIFY(showsText(f.window(), u"Stopping orders-lab"_s));
         QVERIFY(f.window().isVisible());
         f.session().finish_stop();
@@ -253,7 +255,7 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
         f.window().closeCluster(cluster);
-        answer(f, QMessageBox::AcceptRole);
+        answer(f, QDialogButtonBox::AcceptRole);
         QTRY_VERIFY(f.window().openClusters().clusters().empty());
         QVERIFY(f.window().isVisible());
         QCOMPARE(f.window().navigator().current().page, u"welcome"_s);

@@ -8,9 +8,9 @@
 
 #include <QAction>
 #include <QDialog>
+#include <QDialogButtonBox>
 #include <QLabel>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 
 using namespace Qt::StringLiterals;
@@ -30,10 +30,10 @@ QString notice(support::WindowFixture& f) {
 }
 
 /// Responds to the open prompt. An earlier prompt may not have been deleted yet.
-void choose(QMessageBox::ButtonRole role) {
-    QMessageBox* box = nullptr;
+void choose(QDialogButtonBox::ButtonRole role) {
+    QDialogButtonBox* box = nullptr;
     for (QWidget* top : QApplication::topLevelWidgets())
-        if (top->objectName() == "askStop"_L1 && top->isVisible()) box = qobject_cast<QMessageBox*>(top);
+        if (top->objectName() == "askStop"_L1 && top->isVisible()) box = top->findChild<QDialogButtonBox*>();
     QVERIFY(box);
     for (QAbstractButton* button : box->buttons())
         if (box->buttonRole(button) == role) QTest::mouseClick(button, Qt::LeftButton);
@@ -76,7 +76,7 @@ private slots:
         f.session().hold_stop();
         support::ScriptedSession& stopping = f.session();
         f.window().closeCluster(first);
-        choose(QMessageBox::AcceptRole);
+        choose(QDialogButtonBox::AcceptRole);
         ui::ClusterContext& other = f.open("dev", u"other"_s);
         stopping.finish_stop();
         QTRY_COMPARE(f.window().openClusters().clusters().size(), std::size_t{1});
@@ -92,10 +92,10 @@ private slots:
         QCOMPARE(power->text(), u"Stop cluster…"_s);
         QTest::mouseClick(power, Qt::LeftButton);
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
-        choose(QMessageBox::RejectRole);
+        choose(QDialogButtonBox::RejectRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
         QTest::mouseClick(power, Qt::LeftButton);
-        choose(QMessageBox::AcceptRole);
+        choose(QDialogButtonBox::AcceptRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
         QCOMPARE(f.window().openClusters().clusters().size(), std::size_t{1});
     }

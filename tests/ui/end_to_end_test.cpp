@@ -15,9 +15,10 @@
 #include "ui/shell/standard_panes.h"
 
 #include <QApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSettings>
@@ -116,10 +117,11 @@ private slots:
         QVERIFY(seen);
 
         QVERIFY(!window.close());
-        auto* box = findIn<QMessageBox>(window);
+        auto* box = window.findChild<QDialog*>(u"askStop"_s)->findChild<QDialogButtonBox*>();
         QVERIFY(box);
         for (QAbstractButton* button : box->buttons())
-            if (box->buttonRole(button) == QMessageBox::AcceptRole) QTest::mouseClick(button, Qt::LeftButton);
+            if (box->buttonRole(button) == QDialogButtonBox::AcceptRole)
+                QTest::mouseClick(button, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!window.isVisible(), timeout_ms);
     }
     void the_sample_consumer_lags_and_a_killed_producer_shows_on_the_canvas() {

@@ -2,12 +2,11 @@
 
 #include "support/scenes.h"
 #include "support/test_program.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/configuration/config_editor.h"
 
-#include <QInputDialog>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QTabBar>
 #include <QTableView>
 #include <QTest>
@@ -85,10 +84,10 @@ private slots:
         f.session().add_topic("payments", 3, 100);
         f.cluster.bridge().drainNow();
         f.choose(u"browse records"_s);
-        auto* dialog = f.find<QInputDialog>("chooseSubject");
+        auto* dialog = f.find<ui::DialogFrame>("chooseSubject");
         QVERIFY(dialog);
-        dialog->setTextValue(u"payments"_s);
-        dialog->accept();
+        dialog->findChild<QComboBox*>()->setCurrentText(u"payments"_s);
+        dialog->submit();
         QCOMPARE(f.location().path, (QStringList{u"payments"_s, u"records"_s}));
         f.choose(u"edit topic configuration"_s);
         QCOMPARE(f.location().path, (QStringList{u"payments"_s, u"configuration"_s}));
@@ -106,7 +105,7 @@ private slots:
               "msk.configuration", "chart.add", "topic.delete", "topic.delete_records"}) {
             f.cluster.run(QLatin1StringView(id));
             QTRY_VERIFY2(QApplication::activeModalWidget(), id);
-            QVERIFY2(!qobject_cast<QMessageBox*>(QApplication::activeModalWidget()), id);
+            QVERIFY2(QApplication::activeModalWidget()->objectName() != "messageBox"_L1, id);
             QApplication::activeModalWidget()->close();
         }
     }
@@ -114,8 +113,8 @@ private slots:
         ShellSearch f;
         f.choose(u"reset offsets"_s);
         QCOMPARE(f.location().path, QStringList{u"billing"_s});
-        QTRY_VERIFY(f.window().findChild<QMessageBox*>());
-        QCOMPARE(f.window().findChild<QMessageBox*>()->informativeText(),
+        QTRY_VERIFY(f.find<QDialog>("messageBox"));
+        QCOMPARE(f.find<QDialog>("messageBox")->findChild<QLabel*>(u"details"_s)->text(),
                  f.find<QWidget>("resetGroup")->toolTip());
     }
     void a_tab_is_shown_again_after_the_user_left_it() {

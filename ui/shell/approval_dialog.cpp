@@ -1,15 +1,10 @@
 #include "ui/shell/approval_dialog.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/panes/dialog_frame.h"
+#include "ui/core/widgets/layouts.h"
 
-#include <QCheckBox>
 #include <QCoreApplication>
-#include <QLabel>
 #include <QPlainTextEdit>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -67,45 +62,29 @@ QCheckBox* addApprovalRow(QVBoxLayout& rows, const api::ApprovalStatus& status) 
 
 QDialog* openApprovalDialog(ClusterContext& cluster, const ApprovalPort& port,
                             const ApprovalPort::Statuses& statuses, QWidget* window) {
-    auto* dialog = new QDialog(window);
-    dialog->setObjectName(u"approvalDialog"_s);
-    dialog->setWindowTitle(ApprovalDialog::tr("Approvals"));
-    dialog->setMinimumWidth(dialog->fontMetrics().averageCharWidth() * 100);
-    QVBoxLayout* column = beginDialog(
-        dialog, dialog->windowTitle(),
+    auto* dialog = new DialogFrame(
+        ApprovalDialog::tr("Approvals"),
         ApprovalDialog::tr(
             "The cluster's files ask for these actions, which run with your user's rights. Check only "
-            "those that you trust. An action is blocked again when its value changes."));
+            "those that you trust. An action is blocked again when its value changes."),
+        window);
     auto* list = new QWidget(dialog);
-    auto* rows = new QVBoxLayout(list);
-    rows->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout* rows = beginColumn(list, 6);
     std::vector<std::pair<QCheckBox*, api::ApprovalStatus>> choices;
     for (const api::ApprovalStatus& status : statuses)
         choices.emplace_back(addApprovalRow(*rows, status), status);
     rows->addStretch();
-    auto* scroll = new QScrollArea(dialog);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setWidget(list);
-    list->setAutoFillBackground(false);
-    scroll->viewport()->setAutoFillBackground(false);
-    column->addWidget(scroll, 1);
-    auto* failure = new QLabel(dialog);
-    failure->setWordWrap(true);
-    style::setTone(failure, style::Tone::bad);
-    failure->hide();
-    column->addWidget(failure);
-    // Use the "danger" kind so that Enter cancels instead of approving.
-    QPushButton* save = endDialog(dialog, ApprovalDialog::tr("Save approvals"), "danger"_L1, [=] {
+    dialog->body().addWidget(makeScrollArea(list, dialog), 1);
+    dialog->resizeInCharacters(100, std::min(14 + 5 * static_cast<int>(statuses.size()), 36));
+    const auto save = [=] {
         for (const auto& [box, status] : choices)
-            if (const auto stored = port.set(status.approval, box->isChecked()); !stored) {
-                failure->setText(QString::fromStdString(stored.error().detail));
-                return failure->show();
-            }
+            if (const auto stored = port.set(status.approval, box->isChecked()); !stored)
+                return dialog->showError(QString::fromStdString(stored.error().detail));
         dialog->accept();
-    });
-    save->setObjectName(u"saveApprovals"_s);
-    openDialog(cluster, dialog);
+    };
+    withName(dialog, "approvalDialog")
+        ->openWithAction(cluster, ApprovalDialog::tr("Save approvals"), save, DialogFrame::danger);
+    withName(dialog->submitButton(), "saveApprovals");
     return dialog;
 }
 

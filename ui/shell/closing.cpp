@@ -1,12 +1,11 @@
 #include "ui/shell/closing.h"
 
-#include <QCheckBox>
-#include <QMessageBox>
-#include <QPushButton>
 #include <QSettings>
 #include <algorithm>
 #include <chrono>
 #include <utility>
+
+#include "ui/core/panes/dialog_frame.h"
 
 namespace ui {
 
@@ -61,36 +60,33 @@ void Closing::confirmStop(const std::vector<ClusterContext*>& clusters, const QS
             ? tr("Stopping disconnects all clients. A power loss fault is active, so "
                  "unflushed records are lost even if they were acknowledged.")
             : tr("Stopping disconnects all clients. Acknowledged records stay on disk.");
-    QMessageBox* box = makeConfirmationBox(prompt, consequences, keepRunning);
-    QPushButton* accept = box->addButton(acceptLabel, QMessageBox::AcceptRole);
-    QPushButton* stay =
-        box->addButton(keepRunning ? tr("Cancel") : tr("Keep running"), QMessageBox::RejectRole);
-    QPushButton* keep = keepRunning ? box->addButton(keepRunning->button, QMessageBox::ActionRole) : nullptr;
-    box->setDefaultButton(keep ? keep : accept);
-    box->setEscapeButton(stay);
-    connect(box, &QMessageBox::finished, this,
-            [this, box, accept, keep, onDone = std::move(onDone), keepRunning = std::move(keepRunning)] {
-                promptOpen_ = false;
-                const QAbstractButton* clicked = box->clickedButton();
-                if (clicked != accept && (!keep || clicked != keep)) return;
-                if (box->checkBox() && box->checkBox()->isChecked())
-                    setWhenClosed(clicked == keep ? WhenClosed::keep_running : WhenClosed::stop);
-                if (clicked == keep) return keepRunning->onSelected();
-                onDone();
-            });
-    box->open();
-}
-
-QMessageBox* Closing::makeConfirmationBox(const QString& prompt, const QString& consequences,
-                                          const std::optional<KeepRunning>& keepRunning) {
-    auto* box = new QMessageBox(QMessageBox::Question,
-                                keepRunning ? tr("Close the window?") : tr("Stop the cluster?"), prompt,
-                                QMessageBox::NoButton, &window_);
-    box->setObjectName(u"askStop"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(keepRunning ? keepRunning->explanation + u"\n\n"_s + consequences : consequences);
-    if (keepRunning) box->setCheckBox(new QCheckBox(tr("Remember this choice"), box));
-    return box;
+    auto* box =
+        new DialogFrame(keepRunning ? tr("Close the window?") : tr("Stop the cluster?"), {}, &window_);
+    box->addText(prompt);
+    withName(box->addText(keepRunning ? keepRunning->explanation + u"\n\n"_s + consequences : consequences,
+                          style::Tone::muted),
+             "stopEffects");
+    QCheckBox* remember = keepRunning ? new QCheckBox(tr("Remember this choice"), box) : nullptr;
+    const auto answer = [box, remember](WhenClosed what, std::function<void()> then) {
+        return [=] {
+            if (remember && remember->isChecked()) setWhenClosed(what);
+            box->accept();
+            then();
+        };
+    };
+    box->setSubmit(acceptLabel, answer(WhenClosed::stop, std::move(onDone)),
+                   keepRunning ? DialogFrame::danger : DialogFrame::primary);
+    if (keepRunning) {
+        box->body().addWidget(remember);
+        QPushButton* keep = box->addButton(keepRunning->button, "keepRunning",
+                                           answer(WhenClosed::keep_running, keepRunning->onSelected));
+        box->setEnterButton(keep);
+        keep->setFocus();
+    } else {
+        box->dismissButton()->setText(tr("Keep running"));
+    }
+    connect(box, &QDialog::finished, this, [this] { promptOpen_ = false; });
+    withName(box, "askStop")->openStandalone();
 }
 
 void Closing::confirmAndStop(std::vector<ClusterContext*> clusters, const QString& prompt,

@@ -11,8 +11,6 @@
 #include <optional>
 #include <vector>
 
-class QMessageBox;
-
 namespace ui {
 
 /// What closing the window does while clusters run; kept in QSettings "window/whenClosed".
@@ -54,8 +52,6 @@ signals:
     void aboutToQuit();
 
 private:
-    QMessageBox* makeConfirmationBox(const QString& prompt, const QString& consequences,
-                                     const std::optional<KeepRunning>& keepRunning);
     void stopPendingClusters();
     void updateProgress();
 

@@ -2,16 +2,10 @@
 
 #include "aws/types/riparium.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
 
-#include <QCheckBox>
 #include <QFileInfo>
-#include <QLabel>
-#include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -38,7 +32,7 @@ void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters) {
                             .disabledReason = deleteClusterDisabledReason,
                             .run =
                                 [&clusters](ClusterContext* cluster, QWidget* window) {
-                                    (new DeleteClusterDialog(clusters, *cluster, window))->open();
+                                    (new DeleteClusterDialog(clusters, *cluster, window))->openStandalone();
                                 },
                             .keywords = u"remove cluster, data folder"_s,
                             .offeredFor = OfferedFor::local});
@@ -46,28 +40,16 @@ void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters) {
 
 DeleteClusterDialog::DeleteClusterDialog(OpenClusters& clusters, const ClusterContext& cluster,
                                          QWidget* parent)
-    : QDialog(parent), clusters_(clusters), name_(cluster.name()), document_(cluster.document()),
-      dataDir_(cluster.dataDir()) {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setMinimumWidth(fontMetrics().averageCharWidth() * 76);
-    QVBoxLayout* column = beginDialog(this, tr("Delete cluster %1?").arg(name_));
-    auto* details = new QLabel(consequences(cluster), this);
-    note_ = new QLabel(this);
-    note_->hide();
-    for (QLabel* label : {details, note_}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-    }
+    : DialogFrame(tr("Delete cluster %1?").arg(cluster.name()), {}, parent), clusters_(clusters),
+      name_(cluster.name()), document_(cluster.document()), dataDir_(cluster.dataDir()) {
+    addText(consequences(cluster));
     deleteClusterFile_ =
         new QCheckBox(tr("Also delete the cluster file %1").arg(QFileInfo(document_).fileName()), this);
     deleteClusterFile_->setToolTip(document_);
     deleteClusterFile_->setChecked(document_ != dataDir_);
     if (document_ == dataDir_) deleteClusterFile_->hide();
-    column->addWidget(details);
-    column->addWidget(deleteClusterFile_);
-    column->addWidget(note_);
-    deleteButton_ = endDialog(this, tr("Delete cluster"), "danger"_L1, [this] { beginDeletion(); });
-    deleteButton_->setObjectName(u"deleteCluster"_s);
+    body().addWidget(deleteClusterFile_);
+    withName(setSubmit(tr("Delete cluster"), [this] { beginDeletion(); }, danger), "deleteCluster");
 }
 
 QString DeleteClusterDialog::consequences(const ClusterContext& cluster) const {
@@ -90,26 +72,26 @@ void DeleteClusterDialog::beginDeletion() {
     const auto& listsCluster = clusters_.factory().account.listsCluster;
     if (clusters_.account().isOpen() || !listsCluster || !listsCluster(dataDir_)) return stopCluster();
     // Open the account before deleting, because opening it writes to its clusters' folders.
-    showProgress(tr("Opening the AWS account…"));
+    beginWork(tr("Opening the AWS account…"));
     clusters_.account().call(
         aws::riparium::GetAccount(), this,
         [this](const auto&) {
             if (isVisible()) stopCluster();
         },
         [this](const QString& error) {
-            showFailure(tr("Nothing was deleted, because the cluster's AWS account could not be opened: %1")
-                            .arg(error));
+            showError(tr("Nothing was deleted, because the cluster's AWS account could not be opened: %1")
+                          .arg(error));
         });
 }
 
 void DeleteClusterDialog::stopCluster() {
     ClusterContext* cluster = clusters_.find(document_);
     if (const QString reason = cluster ? deleteClusterDisabledReason(cluster) : QString(); !reason.isEmpty())
-        return showFailure(reason);
+        return showError(reason);
     if (!cluster || !cluster->isActive()) return deleteFiles();
-    showProgress(tr("Stopping the cluster…"));
+    beginWork(tr("Stopping the cluster…"));
     cluster->bridge().submit(api::StopCluster{}, this, [this](const api::ResponseBody& response) {
-        if (const auto* failed = response.get_if<api::Failed>()) return showFailure(failureMessage(*failed));
+        if (const auto* failed = response.get_if<api::Failed>()) return showError(failureMessage(*failed));
         // Queued, because closing the cluster deletes the bridge that delivers this response.
         QMetaObject::invokeMethod(this, &DeleteClusterDialog::deleteFiles, Qt::QueuedConnection);
     });
@@ -118,7 +100,8 @@ void DeleteClusterDialog::stopCluster() {
 void DeleteClusterDialog::deleteFiles() {
     if (!isVisible()) return; // The user cancelled while the cluster was stopping.
     deleting_ = true;
-    showProgress(tr("Deleting the files…"));
+    deleteClusterFile_->setEnabled(false);
+    beginWork(tr("Deleting the files…"));
     if (ClusterContext* cluster = clusters_.find(document_)) clusters_.close(*cluster);
     clusters_.factory().remove(deleteClusterFile_->isChecked() ? document_ : QString(), dataDir_, this,
                                [this](const auto& kept) { onDeleted(kept); });
@@ -127,7 +110,8 @@ void DeleteClusterDialog::deleteFiles() {
 void DeleteClusterDialog::onDeleted(const base::Result<std::vector<std::string>>& kept) {
     if (!kept) {
         deleting_ = false;
-        return showFailure(tr("The cluster was closed but not deleted: %1").arg(qt(kept.error().detail)));
+        deleteClusterFile_->setEnabled(true);
+        return showError(tr("The cluster was closed but not deleted: %1").arg(qt(kept.error().detail)));
     }
     // A data folder that was opened directly may be listed under its document.
     for (const RecentCluster& recent : std::vector(clusters_.recent().all()))
@@ -163,22 +147,6 @@ void DeleteClusterDialog::finishDeletion(const std::vector<std::string>& kept, c
 
 void DeleteClusterDialog::reject() {
     if (!deleting_) QDialog::reject();
-}
-
-void DeleteClusterDialog::showProgress(const QString& message) {
-    deleteButton_->setEnabled(false);
-    deleteClusterFile_->setEnabled(false);
-    style::setTone(note_, style::Tone::muted);
-    note_->setText(message);
-    note_->show();
-    resize(width(), heightForWidth(width()));
-}
-
-void DeleteClusterDialog::showFailure(const QString& message) {
-    showProgress(message);
-    style::setTone(note_, style::Tone::bad);
-    deleteButton_->setEnabled(true);
-    deleteClusterFile_->setEnabled(true);
 }
 
 } // namespace ui

@@ -3,13 +3,8 @@
 // deletes its files on a pool thread and forgets it. It outlives the cluster's context. UI thread. Source:
 // decision 0065.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/shell/open_clusters.h"
-
-#include <QDialog>
-
-class QCheckBox;
-class QLabel;
-class QPushButton;
 
 namespace ui {
 
@@ -18,7 +13,7 @@ class PaneRegistry;
 /// Registers "cluster.delete".
 void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters);
 
-class DeleteClusterDialog : public QDialog {
+class DeleteClusterDialog : public DialogFrame {
     Q_OBJECT
 public:
     DeleteClusterDialog(OpenClusters& clusters, const ClusterContext& cluster, QWidget* parent);
@@ -36,15 +31,11 @@ private:
     /// Closes the dialog and reports what was not deleted. `accountError` is set if the account entry
     /// remains.
     void finishDeletion(const std::vector<std::string>& kept, const QString& accountError);
-    void showProgress(const QString& message);
-    void showFailure(const QString& message);
 
     OpenClusters& clusters_;
     const QString name_, document_, dataDir_;
     bool deleting_ = false;
     QCheckBox* deleteClusterFile_ = nullptr;
-    QLabel* note_ = nullptr;
-    QPushButton* deleteButton_ = nullptr;
 };
 
 } // namespace ui

@@ -2,6 +2,7 @@
 
 #include "migration_fixture.h"
 #include "support/test_program.h"
+#include "ui/context.h"
 #include "ui/features/help/guide_window.h"
 #include "ui/features/migration/apply_dialog.h"
 #include "ui/features/migration/cluster_picker.h"
@@ -124,10 +125,29 @@ private slots:
         QCOMPARE(changeRows(f), QStringList{u"Keep audit"_s});
         QVERIFY(!f.part("applyDocument")->isEnabled());
     }
+    void a_warning_of_the_plan_is_shown_in_full() {
+        rig::Context context;
+        ui::MigrationPort port;
+        port.loadDocument = [](const QString&) { return api::ClusterDocument(); };
+        ui::ApplyDialog dialog(*context.cluster, port, nullptr);
+        dialog.show();
+        dialog.load(u"shop.yaml"_s);
+        QTRY_COMPARE(context.sent<api::PlanResources>().size(), 1U);
+        api::ResourceChange step;
+        step.action = api::ResourceChange::Action::keep;
+        step.name = "orders";
+        step.note =
+            "shop.yaml:12: topics[0].seed: the seed file has changed, but the topic already has records.";
+        api::PlanResponse plan;
+        plan.changes = {step};
+        context.answer(context.sent<api::PlanResources>()[0].first, plan);
+        const auto* notes = dialog.findChild<QPlainTextEdit*>(u"notes"_s);
+        QVERIFY(notes->isVisible() && notes->toPlainText().contains(QString::fromStdString(step.note)));
+    }
     void an_impossible_step_blocks_the_plan() {
         rig::MigrationFixture f;
         openApplyDialog(f, 2);
-        QVERIFY(f.label("refusal").contains(u"Topic orders"_s));
+        QVERIFY(f.label("problem").contains(u"Topic orders"_s));
         QVERIFY(!f.part("applyDocument")->isEnabled());
     }
     void a_read_only_cluster_shows_the_plan_but_does_not_apply_it() {
@@ -135,7 +155,7 @@ private slots:
         f.makeExternal(true, false);
         openApplyDialog(f);
         QCOMPARE(changeRows(f).size(), 3);
-        QVERIFY(!f.part("applyDocument")->isEnabled() && f.label("refusal").contains(u"read-only"_s));
+        QVERIFY(!f.part("applyDocument")->isEnabled() && f.label("problem").contains(u"read-only"_s));
         f.makeExternal(false, false);
         QVERIFY(f.part("applyDocument")->isEnabled());
     }

@@ -8,7 +8,6 @@
 #include "ui/features/migration/copy_text.h"
 
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QSpinBox>
 
 using namespace Qt::StringLiterals;
@@ -51,7 +50,8 @@ private slots:
         beginCloneWithRecords(f);
         QVERIFY(f.notes().contains(u"SCRAM users"_s));
         f.part<QLineEdit>("name")->setText(u"no spaces"_s);
-        QVERIFY(!f.part("clone")->isEnabled() && f.label("problem").contains(u"a space"_s));
+        QVERIFY(!f.part("clone")->isEnabled() &&
+                f.part<QLineEdit>("name")->accessibleDescription().contains(u"a space"_s));
         f.part<QLineEdit>("name")->setText(u"rehearsal"_s);
         f.part<QLineEdit>("folder")->setText(f.dir().filePath(u"clone"_s));
         f.press("clone");
@@ -135,7 +135,8 @@ private slots:
         api::CopyProgress retrying = copyProgressIn(api::CopyPhase::copying);
         retrying.retrying = "NOT_LEADER_OR_FOLLOWER";
         f.migration.copies.back().report(retrying);
-        QVERIFY(f.label("problem").contains(u"NOT_LEADER_OR_FOLLOWER"_s) && f.column(1).startsWith(u"25"_s));
+        QVERIFY(f.label("copyProblem").contains(u"NOT_LEADER_OR_FOLLOWER"_s) &&
+                f.column(1).startsWith(u"25"_s));
         f.press("stopCopy");
         QVERIFY(f.migration.copies.back().stopRequested && !f.part("resumeCopy")->isEnabled());
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
@@ -193,7 +194,7 @@ private slots:
             f.window().close();
         else
             staging.run(what);
-        QVERIFY(f.find<QMessageBox>("askStopCopy") && !f.find<QMessageBox>("askStop"));
+        QVERIFY(f.find<QDialog>("askStopCopy") && !f.find<QDialog>("askStop"));
         QVERIFY(f.dialog->isVisible() && !f.migration.copies.back().stopRequested);
         f.find<QAbstractButton>("stopCopying")->click();
         support::settle(f);
@@ -201,7 +202,7 @@ private slots:
         if (what == "dialog"_L1)
             QVERIFY(!f.dialog || !f.dialog->isVisible());
         else
-            QVERIFY(f.find<QMessageBox>("askStop"));
+            QVERIFY(f.find<QDialog>("askStop"));
     }
     void a_copy_stops_when_its_target_becomes_read_only() {
         rig::MigrationFixture f;

@@ -1,6 +1,7 @@
 #include "ui/core/panes/dialogs.h"
 
 #include "ui/core/editors/open_editors.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/theme.h"
 
 #include <QCoreApplication>
@@ -9,7 +10,6 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSaveFile>
 #include <QVBoxLayout>
@@ -90,10 +90,10 @@ void popUp(QMenu* menu, const QPoint& globalPos) {
 }
 
 void showMessageBox(QWidget* window, const QString& title, const QString& message, const QString& more) {
-    auto* box = new QMessageBox(QMessageBox::Information, title, message, QMessageBox::Ok, window);
-    box->setInformativeText(more);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->open();
+    auto* box = new DialogFrame(title, {}, window);
+    box->addText(message);
+    withName(box->addText(more, style::Tone::muted), "details");
+    withName(box, "messageBox")->openStandalone();
 }
 
 void promptSavePath(QWidget* context, const QString& title, const QString& proposal,

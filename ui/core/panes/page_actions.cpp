@@ -1,13 +1,12 @@
 #include "ui/core/panes/page_actions.h"
 
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
 #include <QDeadlineTimer>
-#include <QInputDialog>
 #include <QTimer>
 #include <chrono>
 
@@ -90,15 +89,14 @@ void withSelectedResource(ClusterContext& cluster, QWidget* window, ResourceType
     const QStringList names = resourceNamesOfType(cluster, subject);
     if (names.isEmpty()) return;
     if (names.size() == 1) return then(names.front());
-    auto* dialog = new QInputDialog(window);
-    dialog->setObjectName(u"chooseSubject"_s);
-    dialog->setWindowTitle(QString(title).remove(u'…'));
-    dialog->setLabelText(subject == ResourceType::topic ? PageActions::tr("Topic")
-                                                        : PageActions::tr("Consumer group"));
-    dialog->setOption(QInputDialog::UseListViewForComboBoxItems);
-    dialog->setComboBoxItems(names);
-    QObject::connect(dialog, &QInputDialog::textValueSelected, &cluster, then);
-    openDialog(cluster, dialog);
+    auto* dialog = new DialogFrame(QString(title).remove(u'…'), {}, window);
+    QComboBox* choice = dialog->form().add(subject == ResourceType::topic ? PageActions::tr("Topic")
+                                                                          : PageActions::tr("Consumer group"),
+                                           new Choice({}, Choice::numbered(names), dialog));
+    withName(dialog, "chooseSubject")->openWithAction(cluster, PageActions::tr("Continue"), [=] {
+        dialog->accept();
+        then(choice->currentText());
+    });
 }
 
 ActionInfo resourceAction(ResourceType subject, const QString& id, const QString& title,

@@ -101,7 +101,7 @@ QLineEdit* FormLayout::addPath(const QString& label, Path kind, const QString& t
         connect(dialog, &QFileDialog::fileSelected, edit, [edit](const QString& path) {
             edit->selectAll(); // Unlike setText(), inserting counts as the user's edit.
             edit->insert(path);
-            emit edit->editingFinished();
+            emit edit->returnPressed();
         });
         dialog->open();
     });
@@ -140,7 +140,13 @@ void FormLayout::showError(QWidget* field, const QString& error) {
 
 void FormLayout::setFieldVisible(QWidget* field, bool visible) {
     Row& row = rowOf(field);
-    if (std::exchange(row.isVisible, visible) != visible) setRowVisible(row.cell, visible);
+    if (std::exchange(row.isVisible, visible) == visible) return;
+    setRowVisible(row.cell, visible);
+    // The first label keeps room for a hidden one, so that the fields do not move sideways.
+    QWidget *first = labelForField(rows_.front().cell), *label = labelForField(row.cell);
+    if (first && label)
+        first->setMinimumWidth(
+            std::max({first->minimumWidth(), first->sizeHint().width(), label->sizeHint().width()}));
 }
 
 void FormLayout::onChange(const std::function<void()>& update) {

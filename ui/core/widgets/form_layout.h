@@ -54,7 +54,8 @@ public:
     QComboBox* addEditableChoice(const QString& label, const QStringList& suggestions,
                                  const QString& placeholder = {});
     QCheckBox* addCheck(const QString& text, bool checked = false);
-    /// Adds a line with a button that opens a file dialog. Read it with expandUserPath().
+    /// Adds a line with a button that opens a file dialog. Choosing a path emits returnPressed(). Read it
+    /// with expandUserPath().
     QLineEdit* addPath(const QString& label, Path kind, const QString& text = {},
                        const QStringList& filters = {});
 

@@ -1,9 +1,11 @@
 #include "ui/features/help/guide_window.h"
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/filter_bar.h"
 #include "ui/features/help/guide_browser.h"
+#include "ui/features/help/help_actions.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -38,6 +40,13 @@ QTreeWidgetItem* makeGuideItem(const GuideSection& section) {
 }
 
 } // namespace
+
+void addDialogHelp(DialogFrame& dialog, const QString& name) {
+    // The guide is a child of the dialog, because a modal dialog blocks every other window.
+    const auto show = [&dialog, name] { GuideWindow::showFor(&dialog, helpTopic(name)); };
+    QObject::connect(new QShortcut(Qt::Key_F1, &dialog), &QShortcut::activated, &dialog, show);
+    dialog.addButton(GuideWindow::tr("Help"), "help", show, QDialogButtonBox::HelpRole);
+}
 
 GuideWindow* GuideWindow::showFor(QWidget* window, const GuideLink& link) {
     auto* guide = window->findChild<GuideWindow*>();

@@ -15,7 +15,11 @@ class QTreeWidget;
 
 namespace ui {
 
+class DialogFrame;
 class GuideBrowser;
+
+/// Adds a Help button. It and F1 open `name`.md of resources/guide.
+void addDialogHelp(DialogFrame& dialog, const QString& name);
 
 class GuideWindow : public QDialog {
     Q_OBJECT

@@ -4,16 +4,12 @@
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/features/help/guide_window.h"
 #include "ui/features/migration/change_table.h"
 
-#include <QCheckBox>
-#include <QGridLayout>
-#include <QLabel>
-#include <QLineEdit>
 #include <QShortcut>
 #include <algorithm>
 
@@ -50,56 +46,31 @@ std::optional<api::ResourceChange> destructivePart(api::ResourceChange step, boo
     return step;
 }
 
-/// Adds a scrolling list to the confirmation that is open over `owner`, below its `consequences`.
-void listInConfirmation(QWidget& owner, const QString& consequences, const QStringList& lines) {
-    QDialog* dialog = owner.findChildren<QDialog*>(u"confirmDeletion"_s).back();
-    auto* column = static_cast<QVBoxLayout*>(dialog->layout());
-    auto* list = new NotesView(ApplyDialog::tr("Changes to confirm"), 8, dialog);
-    for (QLabel* label : dialog->findChildren<QLabel*>())
-        if (label->text() == consequences) column->insertWidget(column->indexOf(label) + 1, list);
-    list->setNotes(lines);
-    dialog->adjustSize();
-}
-
 } // namespace
 
 ApplyDialog::ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent)
-    : QDialog(parent), cluster_(cluster), port_(std::move(port)) {
-    setWindowTitle(tr("Apply document"));
-    QVBoxLayout* column = beginDialog(
-        this, tr("Apply a document to %1").arg(cluster.name()),
-        tr("The plan makes the cluster's topics, users, ACLs, quotas, schemas and connectors match "
-           "the document. Nothing changes until you apply it."));
-    inputs_ = new QWidget(this);
-    path_ = new QLineEdit(inputs_);
-    path_->setObjectName(u"documentPath"_s);
-    path_->setAccessibleName(tr("Document"));
+    : DialogFrame(tr("Apply a document to %1").arg(cluster.name()),
+                  tr("The plan makes the cluster's topics, users, ACLs, quotas, schemas and connectors match "
+                     "the document. Nothing changes until you apply it."),
+                  parent),
+      cluster_(cluster), port_(std::move(port)) {
+    path_ = withName(form().addPath(tr("Document"), FormLayout::Path::file, {}, documentFilters()),
+                     "documentPath");
     path_->setPlaceholderText(tr("Path of a YAML or JSON document"));
-    prune_ = new QCheckBox(tr("Prune: delete the resources that the document does not declare"), inputs_);
-    prune_->setObjectName(u"prune"_s);
+    prune_ = withName(form().addCheck(tr("Prune: delete the resources that the document does not declare")),
+                      "prune");
     prune_->setToolTip(tr("Only the lists that the document contains are pruned."));
-    QPushButton* choose = makeDialogButton(tr("Choose…"), "chooseDocument", inputs_, [this] {
-        promptOpenPath(this, tr("Choose a document"), documentFilters(),
-                       [this](const QString& path) { load(path); });
-    });
-    QPushButton* reloadButton = makeDialogButton(tr("Reload"), "reload", inputs_, [this] { reload(); });
-    reloadButton->setToolTip(tr("Read the document and the cluster again (F5)"));
-    auto* grid = new QGridLayout(inputs_);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->addWidget(path_, 0, 0);
-    grid->addWidget(choose, 0, 1);
-    grid->addWidget(reloadButton, 0, 2);
-    grid->addWidget(prune_, 1, 0, 1, 3);
-    setTabOrder(reloadButton, prune_);
-    column->addWidget(inputs_);
-    column->addWidget(banner_ = makePlainBanner(this));
-    column->addWidget(table_ = new ChangeTable(ChangeMode::plan, this), 1);
-    column->addWidget(summary_ = makePlainLabel("summary", style::Tone::normal, this));
-    column->addWidget(refusal_ = makePlainLabel("refusal", style::Tone::warning, this));
-    // Apply is never the default button, because Enter in the path field loads the document.
-    applyButton_ = makeDialogButton({}, "applyDocument", this, [this] { confirmAndApply(); });
-    addDialogButtons(this, tr("Close"), u"cluster-documents"_s)
-        ->addButton(applyButton_, QDialogButtonBox::ApplyRole);
+    body().addWidget(banner_ = new Banner(this));
+    body().addWidget(table_ = new ChangeTable(ChangeMode::plan, this), 1);
+    summary_ = withName(addText({}), "summary");
+    body().addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
+    addDialogHelp(*this, u"cluster-documents"_s);
+    reloadButton_ = addButton(tr("Reload"), "reload", [this] { reload(); }, QDialogButtonBox::ResetRole);
+    reloadButton_->setToolTip(tr("Read the document and the cluster again (F5)"));
+    addRule([this] { return applyDisabledReason(); });
+    withName(setSubmit({}, [this] { confirmAndApply(); }), "applyDocument");
+    setEnterButton(nullptr); // Enter in the path field loads the document.
+    dismissButton()->setText(tr("Close"));
 
     connect(path_, &QLineEdit::returnPressed, this, &ApplyDialog::reload);
     connect(path_, &QLineEdit::textEdited, this, [this] {
@@ -108,9 +79,9 @@ ApplyDialog::ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* p
         table_->showPlaceholder(u"document"_s, tr("Press Enter to read the document"));
     });
     connect(prune_, &QCheckBox::toggled, this, &ApplyDialog::plan);
-    connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, reloadButton, &QPushButton::click);
+    connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, reloadButton_, &QPushButton::click);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ApplyDialog::updateControls);
-    resizeInCharacters(this, 140, 36);
+    resizeInCharacters(140, 36);
     reload();
 }
 
@@ -177,28 +148,28 @@ void ApplyDialog::showPlan(std::vector<api::ResourceChange> changes) {
 QString ApplyDialog::applyDisabledReason() const {
     if (cluster_.isReadOnly()) return readOnlyReason(cluster_);
     if (!cluster_.isRunning()) return notRunningReason(cluster_);
-    if (!plan_) return {};
+    if (!plan_) return tr("Choose a valid document first.");
     const auto impossible = std::ranges::find(*plan_, PlanAction::impossible, &api::ResourceChange::action);
-    if (impossible == plan_->end()) return {};
+    if (impossible == plan_->end())
+        return countPlanSteps(*plan_) == 0 ? tr("There is nothing to change.") : QString();
     return tr("The plan cannot be applied. %1 %2: %3")
         .arg(resourceTypeName(impossible->type), qt(impossible->name), qt(impossible->note));
 }
 
 void ApplyDialog::updateControls() {
-    const QString refusal = applyDisabledReason();
-    refusal_->setText(refusal);
-    refusal_->setVisible(!refusal.isEmpty());
-    summary_->setText(plan_ ? changeCountsText(*plan_, ChangeMode::plan) : QString());
-    summary_->setVisible(!summary_->text().isEmpty());
+    QStringList warnings;
+    if (plan_)
+        for (const api::ResourceChange& step : *plan_)
+            if (step.action != PlanAction::impossible && !step.note.empty()) warnings << qt(step.note);
+    warnings_->setNotes(warnings);
+    setOptionalText(summary_, plan_ ? changeCountsText(*plan_, ChangeMode::plan) : QString());
     const int deletions = plan_ ? countPlanDeletions(*plan_) : 0;
-    applyButton_->setText(deletions > 0 ? tr("Apply with %n deletion(s)…", nullptr, deletions) : tr("Apply"));
-    style::setKind(applyButton_, deletions > 0 ? "danger"_L1 : "primary"_L1);
-    enableUnless(applyButton_, !refusal.isEmpty()            ? refusal
-                               : applying_                   ? tr("The plan is being applied.")
-                               : !plan_                      ? tr("Choose a valid document first.")
-                               : countPlanSteps(*plan_) == 0 ? tr("There is nothing to change.")
-                                                             : QString());
-    inputs_->setEnabled(!applying_);
+    submitButton()->setText(deletions > 0 ? tr("Apply with %n deletion(s)…", nullptr, deletions)
+                                          : tr("Apply"));
+    style::setKind(submitButton(), deletions > 0 ? "danger"_L1 : "primary"_L1);
+    for (QWidget* input : QWidgetList{path_->parentWidget(), prune_, reloadButton_})
+        input->setEnabled(!isBusy());
+    validate();
 }
 
 void ApplyDialog::confirmAndApply() {
@@ -226,15 +197,18 @@ void ApplyDialog::confirmAndApply() {
     confirmDeletion(cluster_, this, deletion, [this, sequence = planSequence_] {
         if (sequence == planSequence_) apply();
     });
-    listInConfirmation(*this, deletion.consequences, lines);
+    DialogFrame* confirmation = findChildren<DialogFrame*>(u"confirmDeletion"_s).back();
+    auto* list = new NotesView(tr("Changes to confirm"), 8, confirmation);
+    confirmation->body().insertWidget(2, list); // Below the title and the consequences.
+    list->setNotes(lines);
 }
 
 void ApplyDialog::apply() {
-    applying_ = true;
+    beginWork(tr("The plan is being applied."));
     banner_->progress(tr("Applying the plan…"));
     updateControls();
     const auto onResponse = [this](const api::ResponseBody& response) {
-        applying_ = false;
+        showError({});
         if (const auto* done = response.get_if<api::PlanResponse>())
             banner_->showMessage(Banner::Kind::info,
                                  tr("Applied %n change(s).", nullptr, countPlanSteps(done->changes)));

@@ -2,17 +2,15 @@
 // "Apply document": shows the plan that makes a cluster match a document, and applies exactly that plan. UI
 // thread.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/migration/migration_host.h"
-
-class QCheckBox;
-class QLineEdit;
 
 namespace ui {
 
 class ChangeTable;
 
-class ApplyDialog : public QDialog {
+class ApplyDialog : public DialogFrame {
     Q_OBJECT
 public:
     ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent);
@@ -37,15 +35,13 @@ private:
     std::optional<api::ClusterResources> resources_; ///< Unset unless a valid document is loaded.
     std::optional<std::vector<api::ResourceChange>> plan_;
     int planSequence_ = 0; ///< Identifies the latest request for a document or a plan.
-    bool applying_ = false;
     QLineEdit* path_ = nullptr;
-    QWidget* inputs_ = nullptr;
     QCheckBox* prune_ = nullptr;
     Banner* banner_ = nullptr;
     ChangeTable* table_ = nullptr;
     QLabel* summary_ = nullptr;
-    QLabel* refusal_ = nullptr;
-    QPushButton* applyButton_ = nullptr;
+    NotesView* warnings_ = nullptr;
+    QPushButton* reloadButton_ = nullptr;
 };
 
 } // namespace ui

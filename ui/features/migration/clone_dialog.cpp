@@ -2,20 +2,13 @@
 
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/features/help/guide_window.h"
 #include "ui/features/migration/resource_text.h"
 
-#include <QCheckBox>
 #include <QDir>
-#include <QFileDialog>
-#include <QFormLayout>
-#include <QLabel>
-#include <QLineEdit>
 #include <QProgressBar>
-#include <QSpinBox>
 
 namespace ui {
 
@@ -38,79 +31,58 @@ std::vector<std::string> clonedTopicPatterns(const api::ClusterResources& clone)
 } // namespace
 
 CloneDialog::CloneDialog(ClusterContext& source, MigrationHost host, QWidget* parent)
-    : QDialog(parent), source_(source), host_(std::move(host)) {
-    setWindowTitle(tr("Clone locally"));
-    QVBoxLayout* column = beginDialog(
-        this, tr("Clone %1 locally").arg(source.name()),
-        tr("A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can "
-           "rehearse a failure on it. The original is only read."));
-    column->addWidget(form_ = makeForm());
-    column->addWidget(problem_ = makePlainLabel("problem", style::Tone::bad, this));
-    column->addWidget(contents_ = makePlainLabel("contents", style::Tone::normal, this));
-    column->addWidget(notes_ = new NotesView(tr("What is adapted"), 5, this));
-    column->addWidget(banner_ = makePlainBanner(this));
-    column->addStretch();
-    column->addWidget(status_ = makePlainLabel("status", style::Tone::normal, this));
-    column->addWidget(progress_ = new QProgressBar(this));
+    : DialogFrame(tr("Clone %1 locally").arg(source.name()),
+                  tr("A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can "
+                     "rehearse a failure on it. The original is only read."),
+                  parent),
+      source_(source), host_(std::move(host)) {
+    body().addWidget(form_ = makeForm());
+    contents_ = withName(addText({}), "contents");
+    body().addWidget(notes_ = new NotesView(tr("What is adapted"), 5, this));
+    body().addWidget(banner_ = new Banner(this));
+    body().addStretch();
+    status_ = withName(addText({}), "status");
+    body().addWidget(progress_ = new QProgressBar(this));
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
-    QDialogButtonBox* buttons = addDialogButtons(this, tr("Cancel"), u"migration"_s);
-    dismissButton_ = buttons->findChild<QPushButton*>(u"dismiss"_s);
-    openButton_ = makeDialogButton(tr("Open the clone"), "openClone", this, [this] { openClone(); });
-    buttons->addButton(openButton_, QDialogButtonBox::ActionRole);
-    cloneButton_ = addPrimaryButton(buttons, tr("Create and start"), "clone", [this] { start(); });
-    for (QWidget* later : std::initializer_list<QWidget*>{status_, progress_, openButton_}) later->hide();
+    addDialogHelp(*this, u"migration"_s);
+    openButton_ = addButton(tr("Open the clone"), "openClone", [this] { openClone(); });
+    addRule([this] { return document_ ? QString() : tr("The cluster has not been read yet."); });
+    withName(setSubmit(tr("Create and start"), [this] { start(); }), "clone");
+    for (QWidget* later : std::initializer_list<QWidget*>{progress_, openButton_}) later->hide();
 
     connect(name_, &QLineEdit::textChanged, this, [this](const QString& name) {
         if (!folderEditedByUser_) folder_->setText(u"~/Riparium/"_s + name.trimmed());
-        updateControls();
     });
     connect(folder_, &QLineEdit::textEdited, this, [this] { folderEditedByUser_ = true; });
-    connect(folder_, &QLineEdit::textChanged, this, &CloneDialog::updateControls);
-    connect(copyRecords_, &QCheckBox::toggled, records_, &QWidget::setEnabled);
     name_->setText(localClusterName(qt(source.bridge().cluster().name)).left(48) + u"-clone"_s);
     name_->setFocus();
-    resizeInCharacters(this, 96, 30);
+    resizeInCharacters(96, 30);
     read();
 }
 
 QWidget* CloneDialog::makeForm() {
-    auto* form = new QWidget(this);
-    name_ = new QLineEdit(form);
-    name_->setObjectName(u"name"_s);
-    folder_ = new QLineEdit(form);
-    folder_->setObjectName(u"folder"_s);
-    folder_->setAccessibleName(tr("Data folder"));
-    auto* place = new QHBoxLayout;
-    place->addWidget(folder_, 1);
-    place->addWidget(makeDialogButton(tr("Choose…"), "chooseFolder", form, [this] { chooseFolder(); }));
-    copyRecords_ = new QCheckBox(tr("Copy the newest records of each topic:"), form);
-    copyRecords_->setObjectName(u"copyRecords"_s);
-    copyRecords_->setToolTip(tr("The records are stored on this computer, unencrypted."));
-    records_ = new QSpinBox(form);
-    records_->setObjectName(u"records"_s);
-    records_->setAccessibleName(tr("Records per topic"));
-    records_->setRange(1, 100'000'000);
-    records_->setValue(1000);
-    records_->setEnabled(false);
-    auto* rows = new QFormLayout(form);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->addRow(tr("Name"), name_);
-    rows->addRow(tr("Data folder"), place);
-    rows->addRow(tr("Records"), lineOf({copyRecords_, records_}, {}));
-    return form;
-}
-
-void CloneDialog::chooseFolder() {
-    auto* dialog = new QFileDialog(this, tr("Data folder"), QDir::homePath());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
-    dialog->setOption(QFileDialog::ShowDirsOnly);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        folderEditedByUser_ = true;
-        folder_->setText(path);
+    auto* page = new QWidget(this);
+    FormLayout& rows = addForm(page);
+    name_ = withName(rows.addLine(tr("Name")), "name");
+    folder_ = withName(rows.addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
+    copyRecords_ = withName(rows.addCheck(tr("Copy the newest records of each topic")), "copyRecords");
+    records_ = withName(rows.addNumber(tr("Records per topic"), {1, 100'000'000}, 1000), "records");
+    rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
+    rows.onChange([this, &rows] { rows.setFieldVisible(records_, copyRecords_->isChecked()); });
+    rows.addRule(name_, [this] {
+        if (!document_) return QString();
+        const auto problems = api::problems_of(cloneLayout());
+        return problems.empty() ? QString() : qt(problems.front().message);
     });
-    dialog->open();
+    rows.addRule(folder_, [this] {
+        if (!QDir::isAbsolutePath(expandUserPath(folder_->text())))
+            return tr("Enter the full path of a folder.");
+        return QFileInfo::exists(documentPath())
+                   ? tr("%1 already exists. Choose another name or folder.").arg(documentPath())
+                   : QString();
+    });
+    return page;
 }
 
 void CloneDialog::read() {
@@ -139,10 +111,10 @@ void CloneDialog::showDump(const api::ResourcesResponse& dump) {
     const QStringList parts{tr("%n AZ(s)", nullptr, static_cast<int>(shape.azs.size())),
                             tr("%n broker(s)", nullptr, static_cast<int>(shape.broker_count())),
                             resourceCountsText(document_->resources)};
-    contents_->setText((notes.isEmpty() ? tr("The clone gets %1. Nothing has to be adapted.")
-                                        : tr("The clone gets %1. It differs from the original:"))
-                           .arg(parts.join(u", "_s)));
-    updateControls();
+    setOptionalText(contents_, (notes.isEmpty() ? tr("The clone gets %1. Nothing has to be adapted.")
+                                                : tr("The clone gets %1. It differs from the original:"))
+                                   .arg(parts.join(u", "_s)));
+    validate();
 }
 
 api::ClusterLayout CloneDialog::cloneLayout() const {
@@ -153,23 +125,6 @@ api::ClusterLayout CloneDialog::cloneLayout() const {
 
 QString CloneDialog::documentPath() const {
     return expandUserPath(folder_->text()) + u'/' + name_->text().trimmed() + u".riparium"_s;
-}
-
-QString CloneDialog::inputProblem() const {
-    if (!document_) return {};
-    if (const auto problems = api::problems_of(cloneLayout()); !problems.empty())
-        return qt(problems.front().message);
-    if (!QDir::isAbsolutePath(expandUserPath(folder_->text()))) return tr("Enter the full path of a folder.");
-    if (QFileInfo::exists(documentPath()))
-        return tr("%1 already exists. Choose another name or folder.").arg(documentPath());
-    return {};
-}
-
-void CloneDialog::updateControls() {
-    const QString problem = inputProblem();
-    problem_->setText(problem);
-    problem_->setVisible(!problem.isEmpty());
-    enableUnless(cloneButton_, document_ ? problem : tr("The cluster has not been read yet."));
 }
 
 void CloneDialog::start() {
@@ -218,10 +173,11 @@ void CloneDialog::showJob() {
     progress_->setRange(0, totals.total > 0 ? cloneProgressSteps : 0);
     progress_->setValue(static_cast<int>(totals.fraction() * cloneProgressSteps));
     progress_->setVisible(running);
-    cloneButton_->setVisible(!running && !done);
-    if (created) cloneButton_->setText(job_->failure().isEmpty() ? tr("Resume") : tr("Retry"));
+    submitButton()->setVisible(!running && !done);
+    if (created) submitButton()->setText(job_->failure().isEmpty() ? tr("Resume") : tr("Retry"));
     openButton_->setVisible(!running && job_->clone());
-    dismissButton_->setText(running || !created ? tr("Cancel") : tr("Close"));
+    dismissButton()->setText(running || !created ? tr("Cancel") : tr("Close"));
+    validate();
     if (running) return banner_->hide();
     if (done) {
         notes_->setNotes(toStringList(copy.warnings));
@@ -240,7 +196,7 @@ void CloneDialog::openClone() {
 }
 
 void CloneDialog::reject() {
-    if (!job_ || !job_->isRunning() || cancelling_) return QDialog::reject();
+    if (!job_ || !job_->isRunning() || cancelling_) return DialogFrame::reject();
     cancelling_ = true;
     job_->cancel();
     showJob();

@@ -2,17 +2,15 @@
 // "Clone locally": asks for the name and folder of a local copy of a cluster, shows what has to be adapted,
 // and runs a CloneJob. It ends on the clone's Home page. UI thread.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/clone_job.h"
 #include "ui/features/migration/dialog_parts.h"
 
-class QCheckBox;
-class QLineEdit;
 class QProgressBar;
-class QSpinBox;
 
 namespace ui {
 
-class CloneDialog : public QDialog {
+class CloneDialog : public DialogFrame {
     Q_OBJECT
 public:
     CloneDialog(ClusterContext& source, MigrationHost host, QWidget* parent);
@@ -22,13 +20,10 @@ public:
 
 private:
     QWidget* makeForm();
-    void chooseFolder();
     void read();
     void showDump(const api::ResourcesResponse& dump);
     api::ClusterLayout cloneLayout() const;
     QString documentPath() const;
-    QString inputProblem() const;
-    void updateControls();
     void start();
     void showJob();
     QString stepText() const;
@@ -46,15 +41,12 @@ private:
     QLineEdit* folder_ = nullptr;
     QCheckBox* copyRecords_ = nullptr;
     QSpinBox* records_ = nullptr;
-    QLabel* problem_ = nullptr;
     QLabel* contents_ = nullptr;
     NotesView* notes_ = nullptr;
     Banner* banner_ = nullptr;
     QLabel* status_ = nullptr;
     QProgressBar* progress_ = nullptr;
-    QPushButton* cloneButton_ = nullptr;
     QPushButton* openButton_ = nullptr;
-    QPushButton* dismissButton_ = nullptr;
 };
 
 } // namespace ui

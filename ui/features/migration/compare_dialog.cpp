@@ -2,19 +2,17 @@
 
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/filter_bar.h"
+#include "ui/features/help/guide_window.h"
 #include "ui/features/migration/change_table.h"
 #include "ui/features/migration/cluster_picker.h"
 
 #include <QButtonGroup>
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QLabel>
-#include <QLineEdit>
 #include <QShortcut>
 
 namespace ui {
@@ -28,23 +26,20 @@ constexpr int allResourceTypes = 100;
 } // namespace
 
 CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidget* parent)
-    : QDialog(parent), host_(std::move(host)) {
-    setWindowTitle(tr("Compare"));
-    QVBoxLayout* column = beginDialog(
-        this, tr("Compare clusters and documents"),
-        tr("Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors "
-           "are compared. Records and passwords are not."));
-    column->addLayout(makePickerRow());
-    column->addLayout(makeFilterRow());
-    column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
-    column->addWidget(brokers_ = new NotesView(tr("Broker differences"), 3, this));
+    : DialogFrame(tr("Compare clusters and documents"),
+                  tr("Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors "
+                     "are compared. Records and passwords are not."),
+                  parent),
+      host_(std::move(host)) {
+    body().addLayout(makePickerRow());
+    body().addLayout(makeFilterRow());
+    body().addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
+    body().addWidget(brokers_ = new NotesView(tr("Broker differences"), 3, this));
     brokers_->setObjectName(u"brokerDifferences"_s);
-    column->addWidget(summary_ = makePlainLabel("summary", style::Tone::normal, this));
-    column->addWidget(notes_ = new NotesView(tr("What was not compared"), 3, this));
-    copyButton_ =
-        makeDialogButton(tr("Copy as text"), "copyDifferences", this, [this] { copyDifferences(); });
-    addDialogButtons(this, tr("Close"), u"migration"_s)->addButton(copyButton_, QDialogButtonBox::ActionRole);
-    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
+    summary_ = withName(addText({}), "summary");
+    body().addWidget(notes_ = new NotesView(tr("What was not compared"), 3, this));
+    addDialogHelp(*this, u"migration"_s);
+    copyButton_ = addButton(tr("Copy as text"), "copyDifferences", [this] { copyDifferences(); });
 
     for (Side& side : sides_) {
         connect(side.picker, &ClusterPicker::selectionChanged, this, [this, &side] { restartReading(side); });
@@ -55,7 +50,7 @@ CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidge
         });
     }
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, this, &CompareDialog::refresh);
-    resizeInCharacters(this, 144, 38);
+    resizeInCharacters(144, 38);
     if (current) sides_[0].picker->selectCluster(*current);
     sides_[1].picker->selectAnotherCluster(current);
     compare();
@@ -70,10 +65,10 @@ QLayout* CompareDialog::makePickerRow() {
         row->addWidget(side.picker, 1);
     };
     addSide(sides_[0], tr("Left"), u"left"_s);
-    row->addWidget(makeDialogButton(tr("Swap"), "swap", this,
-                                    [this] { sides_[0].picker->swapWith(*sides_[1].picker); }));
+    row->addWidget(
+        makeButton(tr("Swap"), "swap", this, [this] { sides_[0].picker->swapWith(*sides_[1].picker); }));
     addSide(sides_[1], tr("Right"), u"right"_s);
-    QPushButton* again = makeDialogButton(tr("Refresh"), "refresh", this, [this] { refresh(); });
+    QPushButton* again = makeButton(tr("Refresh"), "refresh", this, [this] { refresh(); });
     again->setToolTip(tr("Read both sides again (F5)"));
     row->addWidget(again);
     return row;
@@ -168,8 +163,8 @@ void CompareDialog::compare() {
         differences_ = api::compare_resources(sides_[0].contents->resources, sides_[1].contents->resources);
     notes_->setNotes(differences_ ? comparisonNotes(*sides_[0].contents, *sides_[1].contents)
                                   : QStringList());
-    summary_->setText(differences_ ? changeCountsText(*differences_, ChangeMode::comparison) : QString());
-    summary_->setVisible(!summary_->text().isEmpty());
+    setOptionalText(summary_,
+                    differences_ ? changeCountsText(*differences_, ChangeMode::comparison) : QString());
     showDifferences();
 }
 

@@ -2,6 +2,7 @@
 // "Compare": the differences between the resources of any two open clusters, saved contexts or documents. It
 // only reads. UI thread.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/migration/migration_host.h"
 #include "ui/features/migration/resource_text.h"
@@ -10,14 +11,13 @@
 
 class QButtonGroup;
 class QLayout;
-class QLineEdit;
 
 namespace ui {
 
 class ChangeTable;
 class ClusterPicker;
 
-class CompareDialog : public QDialog {
+class CompareDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// `current` is the initial left side, and may be null.

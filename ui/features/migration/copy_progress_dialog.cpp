@@ -1,18 +1,15 @@
 #include "ui/features/migration/copy_progress_dialog.h"
 
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/cell_delegate.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/table_card.h"
+#include "ui/features/help/guide_window.h"
 
-#include <QBoxLayout>
-#include <QLabel>
-#include <QMessageBox>
 #include <QPainter>
 #include <QPointer>
 #include <QProgressBar>
-#include <QPushButton>
 #include <utility>
 
 namespace ui {
@@ -50,37 +47,31 @@ private:
 } // namespace
 
 CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, QWidget* parent)
-    : QDialog(parent), port_(std::move(port)), request_(std::move(request)) {
-    const QString title = tr("Copy from %1 to %2").arg(request_.sourceName, request_.targetName);
-    setWindowTitle(title);
-    QVBoxLayout* column = beginDialog(this, title);
-    column->addWidget(status_ = makePlainLabel("status", style::Tone::normal, this));
+    : DialogFrame(tr("Copy from %1 to %2").arg(request.sourceName, request.targetName), {}, parent),
+      port_(std::move(port)), request_(std::move(request)) {
+    status_ = withName(addText({}), "status");
     style::styleLabel(status_, style::Text::strong);
-    column->addWidget(bar_ = new QProgressBar(this));
+    body().addWidget(bar_ = new QProgressBar(this));
     bar_->setTextVisible(false);
     bar_->setAccessibleName(tr("Progress"));
-    column->addWidget(figures_ = makePlainLabel("figures", style::Tone::muted, this));
-    column->addWidget(problem_ = makePlainLabel("problem", style::Tone::warning, this));
-    problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    figures_ = withName(addText({}, style::Tone::muted), "figures");
+    problem_ = withName(addText({}, style::Tone::warning), "copyProblem");
     topics_ = new TableCard(
         u"copiedTopics"_s, tr("Topics"),
         {{tr("Topic")}, {tr("Progress")}, {tr("Records written"), true}, {tr("Verification")}}, this);
     topics_->table().setItemDelegateForColumn(1, new FractionDelegate(topics_));
-    column->addWidget(topics_, 1);
-    column->addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
-    QDialogButtonBox* buttons = addDialogButtons(this, tr("Close"), u"migration"_s);
-    stopButton_ = makeDialogButton(tr("Stop"), "stopCopy", this, [this] { stop(); });
-    resumeButton_ = makeDialogButton(tr("Resume"), "resumeCopy", this, [this] { start(); });
-    finishButton_ =
-        makeDialogButton(tr("Finish and verify"), "finishCopy", this, [this] { finishAndVerify(); });
+    body().addWidget(topics_, 1);
+    body().addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
+    addDialogHelp(*this, u"migration"_s);
+    // Buttons are disabled rather than hidden, so that none of them moves under the pointer.
+    stopButton_ = addButton(tr("Stop"), "stopCopy", [this] { stop(); });
+    resumeButton_ = addButton(tr("Resume"), "resumeCopy", [this] { start(); });
+    finishButton_ = addButton(tr("Finish and verify"), "finishCopy", [this] { finishAndVerify(); });
     finishButton_->setToolTip(tr("Stop following, copy the remaining records and verify the copy. "
                                  "Stop the producers and consumers first."));
     style::setKind(finishButton_, "primary"_L1);
-    // Buttons are disabled rather than hidden, so that none of them moves under the pointer.
-    for (QPushButton* button : {finishButton_, stopButton_, resumeButton_})
-        buttons->addButton(button, QDialogButtonBox::ActionRole);
     finishButton_->setVisible(following_);
-    resizeInCharacters(this, 124, 30);
+    resizeInCharacters(124, 30);
     topics_->table().setFocus();
     start();
 }
@@ -148,15 +139,15 @@ std::optional<std::int64_t> CopyProgressDialog::remainingMs() const {
 void CopyProgressDialog::showProgress() {
     const bool finished = progress_.phase == api::CopyPhase::finished;
     const bool failed = progress_.phase == api::CopyPhase::failed || countDifferingTopics(progress_) > 0;
-    status_->setText(running_ && stopping_ ? tr("Stopping…") : copyStatusText(progress_));
+    setOptionalText(status_, running_ && stopping_ ? tr("Stopping…") : copyStatusText(progress_));
     style::setTone(status_, failed ? style::Tone::bad : finished ? style::Tone::ok : style::Tone::normal);
     bar_->setRange(0, progress_.phase == api::CopyPhase::planning ? 0 : copyProgressSteps);
     bar_->setValue(static_cast<int>((finished ? 1 : copyTotals(progress_).fraction()) * copyProgressSteps));
-    figures_->setText(copyFiguresText(progress_, remainingMs()));
+    setOptionalText(figures_, copyFiguresText(progress_, remainingMs()));
     const bool retrying = running_ && !progress_.retrying.empty();
-    problem_->setText(retrying ? tr("Retrying: %1").arg(qt(progress_.retrying)) : qt(progress_.failure));
+    setOptionalText(problem_,
+                    retrying ? tr("Retrying: %1").arg(qt(progress_.retrying)) : qt(progress_.failure));
     style::setTone(problem_, retrying ? style::Tone::warning : style::Tone::bad);
-    problem_->setVisible(!problem_->text().isEmpty());
     if (progress_.topics.empty())
         topics_->empty().set(u"topics"_s, running_ ? tr("Listing the topics…") : tr("No topics were copied"),
                              {}, {});
@@ -189,26 +180,24 @@ void confirmStoppingCopies(QWidget* parent, const std::vector<CopyProgressDialog
     for (const CopyProgressDialog* copy : copies)
         lines << CopyProgressDialog::tr("The copy from %1 to %2 is still running.")
                      .arg(copy->request().sourceName, copy->request().targetName);
-    auto* box = new QMessageBox(QMessageBox::Question, CopyProgressDialog::tr("Stop copying?"),
-                                lines.join(u'\n'), QMessageBox::NoButton, parent);
-    box->setObjectName(u"askStopCopy"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(CopyProgressDialog::tr(
+    auto* box = new DialogFrame(CopyProgressDialog::tr("Stop copying?"), lines.join(u'\n'), parent);
+    box->addText(CopyProgressDialog::tr(
         "The copied records stay on the target. Start the same copy again to continue after them."));
-    QPushButton* stop = box->addButton(CopyProgressDialog::tr("Stop copying"), QMessageBox::AcceptRole);
-    stop->setObjectName(u"stopCopying"_s);
-    box->setDefaultButton(box->addButton(CopyProgressDialog::tr("Keep copying"), QMessageBox::RejectRole));
+    withName(box->setSubmit(
+                 CopyProgressDialog::tr("Stop copying"), [box] { box->accept(); }, DialogFrame::danger),
+             "stopCopying");
+    box->dismissButton()->setText(CopyProgressDialog::tr("Keep copying"));
     const std::vector<QPointer<CopyProgressDialog>> guarded(copies.begin(), copies.end());
     // Queued, so that the box is gone before `then` closes its parent or asks the next question.
     QObject::connect(
-        stop, &QPushButton::clicked, parent,
+        box, &QDialog::accepted, parent,
         [guarded, then = std::move(then)] {
             for (const auto& copy : guarded)
                 if (copy) copy->stop();
             then();
         },
         Qt::QueuedConnection);
-    box->open();
+    withName(box, "askStopCopy")->openStandalone();
 }
 
 } // namespace ui

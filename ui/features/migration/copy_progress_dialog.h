@@ -3,6 +3,7 @@
 // UI thread.
 
 #include "ui/core/bridge/migration_port.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/copy_text.h"
 #include "ui/features/migration/dialog_parts.h"
 
@@ -15,7 +16,7 @@ namespace ui {
 
 class TableCard;
 
-class CopyProgressDialog : public QDialog {
+class CopyProgressDialog : public DialogFrame {
     Q_OBJECT
 public:
     /// Starts the copy.

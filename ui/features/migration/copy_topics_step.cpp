@@ -48,8 +48,8 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     table->setUp(&checked_, false);
     checked_.toggleOnSpace(*table);
     card->body()->addWidget(table);
-    auto* all = makeDialogButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
-    auto* none = makeDialogButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
+    auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
+    auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
     summary_ = makePlainLabel("topicSummary", style::Tone::normal, this);
     summary_->setWordWrap(false);

@@ -1,58 +1,33 @@
 #include "ui/features/migration/copy_wizard.h"
 
 #include "ui/core/editors/copy_field.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/features/help/guide_window.h"
 #include "ui/features/migration/cluster_picker.h"
 #include "ui/features/migration/copy_progress_dialog.h"
 #include "ui/features/migration/copy_topics_step.h"
 
-#include <QCheckBox>
-#include <QFormLayout>
-#include <QLabel>
-#include <QSpinBox>
 #include <QStackedWidget>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QLabel* makeWizardHint(const QString& text, QWidget* parent) {
-    QLabel* hint = makePlainLabel("hint", style::Tone::muted, parent);
-    hint->setText(text);
-    return hint;
-}
-
-QVBoxLayout* beginWizardStep(QWidget* step) {
-    auto* column = new QVBoxLayout(step);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    return column;
-}
-
-} // namespace
-
 CopyWizard::CopyWizard(MigrationHost host, ClusterContext* current, QWidget* parent)
-    : QDialog(parent), host_(std::move(host)) {
-    setWindowTitle(tr("Copy topics"));
-    QVBoxLayout* column = beginDialog(this, tr("Copy topics to another cluster"));
-    column->addWidget(heading_ = makePlainLabel("step", style::Tone::muted, this));
+    : DialogFrame(tr("Copy topics to another cluster"), {}, parent), host_(std::move(host)) {
+    heading_ = withName(addText({}, style::Tone::muted), "step");
     style::styleLabel(heading_, style::Text::strong, style::Tone::muted);
-    column->addWidget(steps_ = new QStackedWidget(this), 1);
+    body().addWidget(steps_ = new QStackedWidget(this), 1);
     steps_->addWidget(makeClustersStep());
     steps_->addWidget(topics_ = new CopyTopicsStep(this));
     steps_->addWidget(makeOptionsStep());
     steps_->addWidget(makeReviewStep());
-    column->addWidget(problem_ = makePlainLabel("problem", style::Tone::warning, this));
-    QDialogButtonBox* buttons = addDialogButtons(this, tr("Cancel"), u"migration"_s);
-    backButton_ =
-        makeDialogButton(tr("Back"), "back", this, [this] { showStep(steps_->currentIndex() - 1); });
-    buttons->addButton(backButton_, QDialogButtonBox::ActionRole);
-    nextButton_ = addPrimaryButton(buttons, {}, "next", [this] { next(); });
+    addDialogHelp(*this, u"migration"_s);
+    backButton_ = addButton(tr("Back"), "back", [this] { showStep(steps_->currentIndex() - 1); });
+    addRule([this] { return clustersProblem(); });
+    addRule([this] { return steps_->currentIndex() == clustersStep ? QString() : topics_->problem(); });
+    withName(setSubmit({}, [this] { next(); }), "next");
 
     connect(source_, &ClusterPicker::selectionChanged, this,
             [this] { topics_->setSource(source_->bridge()); });
@@ -60,7 +35,7 @@ CopyWizard::CopyWizard(MigrationHost host, ClusterContext* current, QWidget* par
     connect(target_, &ClusterPicker::selectionChanged, this, &CopyWizard::updateControls);
     for (const ClusterPicker* picker : {source_, target_})
         connect(picker, &ClusterPicker::stateChanged, this, &CopyWizard::updateControls);
-    resizeInCharacters(this, 104, 30);
+    resizeInCharacters(104, 30);
     if (current) source_->selectCluster(*current);
     target_->selectAnotherCluster(current);
     showStep(clustersStep);
@@ -68,80 +43,64 @@ CopyWizard::CopyWizard(MigrationHost host, ClusterContext* current, QWidget* par
 
 QWidget* CopyWizard::makeClustersStep() {
     auto* step = new QWidget(this);
-    source_ = new ClusterPicker(host_, tr("Source"), ClusterPicker::Documents::hidden, step);
-    source_->setObjectName(u"source"_s);
-    target_ = new ClusterPicker(host_, tr("Target"), ClusterPicker::Documents::hidden, step);
-    target_->setObjectName(u"target"_s);
-    auto* form = new QFormLayout;
-    form->addRow(tr("Source"), source_);
-    form->addRow(tr("Target"), target_);
-    form->addRow(
-        QString(),
-        lineOf({makeDialogButton(tr("Swap"), "swap", step, [this] { source_->swapWith(*target_); })}, {}));
-    QVBoxLayout* column = beginWizardStep(step);
-    column->addLayout(form);
-    column->addWidget(makeWizardHint(
+    FormLayout& rows = addForm(step);
+    const auto addPicker = [&](const QString& title, const char* name) {
+        return withName(
+            rows.add(title, new ClusterPicker(host_, title, ClusterPicker::Documents::hidden, step)), name);
+    };
+    source_ = addPicker(tr("Source"), "source");
+    target_ = addPicker(tr("Target"), "target");
+    rows.addRow(QString(),
+                lineOf({makeButton(tr("Swap"), "swap", step, [this] { source_->swapWith(*target_); })}, {}));
+    rows.addRow(makeNote(
         tr("Topics are copied with their configuration and records. Each record keeps its key, headers, "
            "timestamp and partition, and is written exactly once. The source is only read."),
         step));
-    column->addStretch();
     step->setFocusProxy(source_);
     return step;
 }
 
 QWidget* CopyWizard::makeOptionsStep() {
     auto* step = new QWidget(this);
-    QVBoxLayout* column = beginWizardStep(step);
-    const auto addOption = [&](const QString& name, const QString& title, const QString& explanation) {
-        auto* box = new QCheckBox(title, step);
-        box->setObjectName(name);
-        QLabel* hint = makeWizardHint(explanation, step);
-        hint->setContentsMargins(22, 0, 0, 6);
-        column->addWidget(box);
-        column->addWidget(hint);
+    FormLayout& rows = addForm(step);
+    const auto addOption = [&](const char* name, const QString& title, const QString& explanation) {
+        QCheckBox* box = withName(rows.addCheck(title), name);
+        rows.setHint(box, explanation);
         return box;
     };
-    groups_ = addOption(u"groups"_s, tr("Consumer group offsets"),
+    groups_ = addOption("groups", tr("Consumer group offsets"),
                         tr("Offsets are translated, so that consumers continue at the same record on the "
                            "target."));
-    acls_ = addOption(u"acls"_s, tr("ACLs"), tr("Principals keep their access on the target."));
-    schemas_ = addOption(u"schemas"_s, tr("Schemas"),
+    acls_ = addOption("acls", tr("ACLs"), tr("Principals keep their access on the target."));
+    schemas_ = addOption("schemas", tr("Schemas"),
                          tr("All subjects keep their IDs, so that the copied records can be decoded."));
-    follow_ = addOption(u"follow"_s, tr("Follow"), tr("New records are copied until you stop the copy."));
-    throttle_ = new QSpinBox(step);
-    throttle_->setObjectName(u"throttle"_s);
-    throttle_->setAccessibleName(tr("Throttle"));
-    throttle_->setRange(0, 100'000);
-    throttle_->setSuffix(u" MB/s"_s);
-    throttle_->setSpecialValueText(tr("No limit"));
-    column->addLayout(lineOf({new QLabel(tr("Throttle"), step), throttle_}, {}));
-    column->addStretch();
+    follow_ = addOption("follow", tr("Follow"), tr("New records are copied until you stop the copy."));
+    throttle_ =
+        withName(rows.addNumber(tr("Throttle"), {0, 100'000}, 0, u" MB/s"_s, tr("No limit")), "throttle");
     step->setFocusProxy(groups_);
     return step;
 }
 
 QWidget* CopyWizard::makeReviewStep() {
     auto* step = new QWidget(this);
-    QVBoxLayout* column = beginWizardStep(step);
+    QVBoxLayout* column = beginColumn(step);
     column->addWidget(review_ = makePlainLabel("review", style::Tone::normal, step));
     column->addWidget(productionWarning_ = makePlainLabel("production", style::Tone::bad, step));
-    column->addWidget(
-        makeWizardHint(tr("This command starts or resumes the same copy from a terminal:"), step));
+    column->addWidget(makeNote(tr("This command starts or resumes the same copy from a terminal:"), step));
     column->addWidget(command_ = new CopyField(tr("command"), CopyField::Lines::many, step), 1);
     command_->setObjectName(u"command"_s);
     command_->findChild<QPlainTextEdit*>()->setLineWrapMode(QPlainTextEdit::WidgetWidth);
-    command_->findChild<QPushButton*>()->setAutoDefault(false);
     return step;
 }
 
 void CopyWizard::showStep(int step) {
     const QStringList titles{tr("Clusters"), tr("Topics"), tr("Options"), tr("Review")};
     steps_->setCurrentIndex(step);
-    heading_->setText(tr("Step %1 of %2: %3").arg(step + 1).arg(titles.size()).arg(titles[step]));
+    setOptionalText(heading_, tr("Step %1 of %2: %3").arg(step + 1).arg(titles.size()).arg(titles[step]));
     backButton_->setEnabled(step != clustersStep);
-    nextButton_->setText(step == reviewStep ? tr("Start copy") : tr("Next"));
+    submitButton()->setText(step == reviewStep ? tr("Start copy") : tr("Next"));
     updateControls();
-    (step == reviewStep ? nextButton_ : steps_->currentWidget())->setFocus();
+    (step == reviewStep ? submitButton() : steps_->currentWidget())->setFocus();
 }
 
 void CopyWizard::showReview() {
@@ -173,12 +132,8 @@ QString CopyWizard::clustersProblem() const {
 }
 
 void CopyWizard::updateControls() {
-    QString problem = clustersProblem();
-    if (problem.isEmpty() && steps_->currentIndex() != clustersStep) problem = topics_->problem();
-    problem_->setText(problem);
-    problem_->setVisible(!problem.isEmpty());
-    enableUnless(nextButton_, problem);
-    if (problem.isEmpty() && steps_->currentIndex() == reviewStep) showReview();
+    validate();
+    if (submitButton()->isEnabled() && steps_->currentIndex() == reviewStep) showReview();
 }
 
 CopyRequest CopyWizard::request() const {

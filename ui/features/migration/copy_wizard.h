@@ -1,12 +1,11 @@
 #pragma once
 // Asks for the clusters, topics and options of a copy, and starts it in a CopyProgressDialog. UI thread.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/copy_text.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/migration/migration_host.h"
 
-class QCheckBox;
-class QSpinBox;
 class QStackedWidget;
 
 namespace ui {
@@ -15,7 +14,7 @@ class ClusterPicker;
 class CopyField;
 class CopyTopicsStep;
 
-class CopyWizard : public QDialog {
+class CopyWizard : public DialogFrame {
     Q_OBJECT
 public:
     /// `current` is the initial source, and may be null.
@@ -48,9 +47,7 @@ private:
     QLabel* review_ = nullptr;
     QLabel* productionWarning_ = nullptr;
     CopyField* command_ = nullptr;
-    QLabel* problem_ = nullptr;
     QPushButton* backButton_ = nullptr;
-    QPushButton* nextButton_ = nullptr;
 };
 
 } // namespace ui

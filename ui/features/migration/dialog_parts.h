@@ -7,7 +7,6 @@
 #include "ui/core/widgets/banner.h"
 
 #include <QDialog>
-#include <QDialogButtonBox>
 #include <QPlainTextEdit>
 #include <string>
 #include <vector>
@@ -28,20 +27,7 @@ public:
 
 /// A word-wrapped label. `name` is the object name.
 QLabel* makePlainLabel(const char* name, style::Tone tone, QWidget* parent);
-Banner* makePlainBanner(QWidget* parent);
-/// A button that Enter does not press unless it has the focus.
-QPushButton* makeDialogButton(const QString& text, const char* name, QWidget* dialog,
-                              std::function<void()> pressed);
 
-/// Appends a button box with Help and a button that rejects the dialog, whose object name is "dismiss". Help
-/// and F1 open the guide at `helpId`, the base name of a file in resources/guide.
-QDialogButtonBox* addDialogButtons(QDialog* dialog, const QString& dismissText, const QString& helpId);
-/// Adds the default button to `box`.
-QPushButton* addPrimaryButton(QDialogButtonBox* box, const QString& text, const char* name,
-                              std::function<void()> pressed);
-
-/// Sizes the dialog in characters and lines, but no larger than its parent.
-void resizeInCharacters(QDialog* dialog, int columns, int lines);
 /// Shows a modeless dialog that belongs to no cluster. It is deleted when it closes.
 void showIndependentDialog(QDialog* dialog);
 

@@ -2,49 +2,43 @@
 
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/features/help/guide_window.h"
 #include "ui/features/migration/resource_text.h"
-
-#include <QLabel>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 ExportDialog::ExportDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent)
-    : QDialog(parent), cluster_(cluster), port_(std::move(port)) {
-    setWindowTitle(tr("Export document"));
-    QVBoxLayout* column = beginDialog(
-        this, tr("Export %1 as a document").arg(cluster.name()),
-        tr("The document declares the cluster's AZs, topics, users, ACLs, quotas, schemas and connectors, "
-           "so that you can keep them in version control. It contains no records and no passwords."));
-    column->addWidget(banner_ = makePlainBanner(this));
-    column->addWidget(contents_ = makePlainLabel("contents", style::Tone::normal, this));
-    column->addWidget(notes_ = new NotesView(tr("Warnings and notes"), 6, this));
-    format_ = new Choice(tr("Format"), {{u"YAML"_s, u"yaml"_s}, {u"JSON"_s, u"json"_s}}, this);
-    format_->setObjectName(u"format"_s);
-    column->addLayout(lineOf({new QLabel(tr("Format"), this), format_}, {}));
-    column->addStretch();
-    saveButton_ = addPrimaryButton(addDialogButtons(this, tr("Cancel"), u"cluster-documents"_s),
-                                   tr("Save as…"), "saveDocument", [this] { promptPath(); });
-    resizeInCharacters(this, 88, 14);
+    : DialogFrame(
+          tr("Export %1 as a document").arg(cluster.name()),
+          tr("The document declares the cluster's AZs, topics, users, ACLs, quotas, schemas and connectors, "
+             "so that you can keep them in version control. It contains no records and no passwords."),
+          parent),
+      cluster_(cluster), port_(std::move(port)) {
+    body().addWidget(banner_ = new Banner(this));
+    contents_ = withName(addText({}), "contents");
+    body().addWidget(notes_ = new NotesView(tr("Warnings and notes"), 6, this));
+    format_ =
+        withName(form().addChoice(tr("Format"), {{u"YAML"_s, u"yaml"_s}, {u"JSON"_s, u"json"_s}}), "format");
+    addDialogHelp(*this, u"cluster-documents"_s);
+    addRule([this] {
+        return contents_->text().isEmpty() ? tr("The cluster has not been read yet.") : QString();
+    });
+    withName(setSubmit(tr("Save as…"), [this] { promptPath(); }), "saveDocument");
     read();
 }
 
 void ExportDialog::read() {
-    const QString reading = tr("Reading the resources of %1…").arg(cluster_.name());
-    banner_->progress(reading);
-    enableUnless(saveButton_, reading);
+    banner_->progress(tr("Reading the resources of %1…").arg(cluster_.name()));
     cluster_.bridge().submit(api::DumpResources{}, this, [this](const api::ResponseBody& response) {
         if (const auto* dump = response.get_if<api::ResourcesResponse>()) return showDump(*dump);
-        if (const auto* failed = response.get_if<api::Failed>()) {
-            const QString message = tr("Could not read the resources: %1").arg(failureMessage(*failed));
-            banner_->showMessage(Banner::Kind::bad, message, tr("Retry"), [this] { read(); });
-            enableUnless(saveButton_, message);
-        }
+        if (const auto* failed = response.get_if<api::Failed>())
+            banner_->showMessage(Banner::Kind::bad,
+                                 tr("Could not read the resources: %1").arg(failureMessage(*failed)),
+                                 tr("Retry"), [this] { read(); });
     });
 }
 
@@ -56,13 +50,11 @@ void ExportDialog::showDump(const api::ResourcesResponse& dump) {
     api::LocalDocument exported = api::document_of(dump, documentName().toStdString());
     document_ = std::move(exported.document);
     banner_->hide();
-    contents_->setText(tr("Contents: %1").arg(resourceCountsText(document_.resources)));
+    setOptionalText(contents_, tr("Contents: %1").arg(resourceCountsText(document_.resources)));
     QStringList notes = toStringList(dump.warnings) + toStringList(exported.notes);
     notes.removeDuplicates();
     notes_->setNotes(notes);
-    resize(width(), std::max(height(), heightForWidth(width())));
-    enableUnless(saveButton_, {});
-    saveButton_->setFocus();
+    validate();
 }
 
 void ExportDialog::promptPath() {

@@ -1,14 +1,13 @@
 #pragma once
 // "Export document": reads a cluster's resources and saves them as a YAML or JSON document. UI thread.
 
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/features/migration/dialog_parts.h"
 #include "ui/features/migration/migration_host.h"
 
 namespace ui {
 
-class Choice;
-
-class ExportDialog : public QDialog {
+class ExportDialog : public DialogFrame {
     Q_OBJECT
 public:
     ExportDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent);
@@ -27,7 +26,6 @@ private:
     QLabel* contents_ = nullptr;
     NotesView* notes_ = nullptr;
     Choice* format_ = nullptr;
-    QPushButton* saveButton_ = nullptr;
 };
 
 } // namespace ui

@@ -25,7 +25,7 @@ SqlScriptPanel::SqlScriptPanel(ClusterContext& cluster, SqlRunner& runner,
     QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(buildToolbar());
     column->addWidget(editor_ = new SqlEditor(complete, this), 1);
-    column->addWidget(banner_ = makePlainBanner(this));
+    column->addWidget(banner_ = new Banner(this));
     editor_->setCode(history_.draft());
     editor_->moveCursor(QTextCursor::End);
     draftTimer_.setSingleShot(true);

@@ -7,7 +7,6 @@
 #include <QWidget>
 
 class QCheckBox;
-class QFormLayout;
 class QLineEdit;
 
 namespace ui {
@@ -29,13 +28,8 @@ signals:
 
 private:
     enum Kind { defaultFolder, otherFolder, s3 };
-    QLineEdit* makeLine(const QString& name, const std::string& text, const QString& example);
-    void chooseFolder();
-    void showFieldsOfKind();
 
-    QFormLayout* form_;
     Choice* kind_;
-    QLayout* folderRow_;
     QLineEdit *folder_, *bucket_, *endpoint_, *region_, *profile_;
 };
 

@@ -5,8 +5,8 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
-#include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_actions.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/storage/remote_store_fields.h"
 #include "ui/features/storage/tier_lines.h"
@@ -159,11 +159,10 @@ void StoragePage::chooseStore() {
     storeDialog_ = dialog;
     auto* fields =
         dialog->form().addWide(new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog));
+    dialog->form().addRule(fields, [fields] { return fields->problem(); });
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
-    dialog->openWithAction(cluster_, store ? tr("Save") : tr("Enable"), [=, this] {
-        if (const QString problem = fields->problem(); !problem.isEmpty()) return dialog->showError(problem);
-        enable(fields->config(), dialog->beginWork());
-    });
+    dialog->openWithAction(cluster_, store ? tr("Save") : tr("Enable"),
+                           [=, this] { enable(fields->config(), dialog->beginWork()); });
 }
 
 void StoragePage::enable(const api::RemoteStoreConfig& store,

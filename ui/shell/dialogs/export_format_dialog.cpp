@@ -1,15 +1,10 @@
 #include "ui/shell/dialogs/export_format_dialog.h"
 
-#include "ui/core/panes/dialogs.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/panes/dialog_frame.h"
 
 #include <QButtonGroup>
 #include <QCoreApplication>
-#include <QDialog>
-#include <QLabel>
-#include <QPushButton>
 #include <QRadioButton>
-#include <QVBoxLayout>
 
 namespace ui {
 namespace {
@@ -47,26 +42,23 @@ QRadioButton* addExportFormat(QVBoxLayout& column, const ActionInfo& format, con
 }
 
 void promptExportFormat(const PaneRegistry& registry, ClusterContext& cluster, QWidget* window) {
-    auto* dialog = new QDialog(window);
-    dialog->setObjectName(u"exportFormats"_s);
-    QVBoxLayout* column = beginDialog(dialog, ExportFormats::tr("Export %1").arg(cluster.name()));
+    auto* dialog = new DialogFrame(ExportFormats::tr("Export %1").arg(cluster.name()), {}, window);
     auto* formats = new QButtonGroup(dialog);
     for (const ActionInfo* action : registry.actionsByGroup()) {
         if (action->exportNote.isEmpty() || !action->appliesTo(&cluster)) continue;
-        QRadioButton* button = addExportFormat(*column, *action, cluster);
+        QRadioButton* button = addExportFormat(dialog->body(), *action, cluster);
         formats->addButton(button);
         if (button->isEnabled() && !formats->checkedButton()) button->setChecked(true);
     }
-    column->addStretch();
-    QPushButton* next =
-        endDialog(dialog, ExportFormats::tr("Continue"), "primary"_L1, [dialog, formats, &cluster] {
-            const QString id = formats->checkedButton()->objectName();
+    dialog->addRule([formats] {
+        return formats->checkedButton() ? QString() : ExportFormats::tr("No format is available.");
+    });
+    dialog->resizeInCharacters(92);
+    withName(dialog, "exportFormats")
+        ->openWithAction(cluster, ExportFormats::tr("Continue"), [dialog, formats, &cluster] {
             dialog->accept();
-            cluster.run(id);
+            cluster.run(formats->checkedButton()->objectName());
         });
-    next->setEnabled(formats->checkedButton() != nullptr);
-    dialog->resize(600, dialog->heightForWidth(600));
-    openDialog(cluster, dialog);
 }
 
 } // namespace

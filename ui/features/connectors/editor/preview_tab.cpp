@@ -55,8 +55,7 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
     if (failedRecord_) topic_->choose(qt(failedRecord_->topic));
     topicChosen_ = failedRecord_.has_value();
     QVBoxLayout* column = beginTab(
-        this,
-        lineOf({topic_, makeDialogButton(tr("Refresh"), "refreshPreview", this, [this] { run(); })}, {}));
+        this, lineOf({topic_, makeButton(tr("Refresh"), "refreshPreview", this, [this] { run(); })}, {}));
     table_ =
         new TableCard(u"connectorPreview"_s, tr("Preview"),
                       {{tr("Partition"), true}, {tr("Offset"), true}, {tr("Topic")}, {tr("Result")}}, this);

@@ -1,8 +1,8 @@
 #include "ui/features/connectors/editor/transforms_tab.h"
 
+#include "ui/core/panes/page_parts.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_text.h"
-#include "ui/features/migration/dialog_parts.h"
 
 #include <algorithm>
 
@@ -13,10 +13,8 @@ using namespace Qt::StringLiterals;
 TransformsTab::TransformsTab(ConnectorDraft& draft, QWidget* parent) : QWidget(parent), draft_(draft) {
     add_ =
         new MenuButton(tr("Add transform"), "addTransform", this, [this](QMenu& menu) { fillAddMenu(menu); });
-    moveUp_ =
-        makeDialogButton(tr("Move up"), "moveTransformUp", this, [this] { changeSelected(moveTransformUp); });
-    remove_ =
-        makeDialogButton(tr("Remove"), "removeTransform", this, [this] { changeSelected(removeTransform); });
+    moveUp_ = makeButton(tr("Move up"), "moveTransformUp", this, [this] { changeSelected(moveTransformUp); });
+    remove_ = makeButton(tr("Remove"), "removeTransform", this, [this] { changeSelected(removeTransform); });
     list_ = new QListWidget(this);
     list_->setAccessibleName(tr("Transforms"));
     list_->setProperty("ground", u"none"_s);

@@ -1,0 +1,109 @@
+// The dialog frame and its form: validation, Enter, the busy state and errors.
+
+#include "context.h"
+
+#include "api/commands/topic_commands.h"
+#include "support/test_program.h"
+#include "ui/core/panes/dialog_frame.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A dialog that deletes the topic whose name is entered.
+struct FrameFixture : rig::Context {
+    explicit FrameFixture(ui::DialogFrame::Kind kind = ui::DialogFrame::primary) {
+        dialog.form().require(name, u"Enter a name."_s);
+        dialog.form().setHint(name, u"Any topic."_s);
+        dialog.setSubmit(
+            u"Go"_s, [this] { dialog.run(*cluster, api::DeleteTopic{name->text().toStdString()}); }, kind);
+        rig::bringToFront(dialog, name);
+    }
+    QString label(const char* id) const { return dialog.findChild<QLabel*>(QLatin1StringView(id))->text(); }
+
+    ui::DialogFrame dialog{u"Title"_s, u"Description"_s, nullptr};
+    QLineEdit* name = dialog.form().addLine(u"Name"_s);
+};
+
+} // namespace
+
+class DialogFrameTest : public QObject {
+    Q_OBJECT
+private slots:
+    void the_title_names_the_window_and_a_label_names_its_field() {
+        const FrameFixture f;
+        QCOMPARE(f.dialog.windowTitle(), u"Title"_s);
+        QCOMPARE(f.name->accessibleName(), u"Name"_s);
+        QVERIFY(std::ranges::count(f.dialog.findChildren<QLabel*>(), f.name, &QLabel::buddy) == 1);
+    }
+    void an_error_appears_only_after_the_field_was_touched() {
+        FrameFixture f;
+        QVERIFY(!f.dialog.submitButton()->isEnabled());
+        QCOMPARE(f.label("problem"), u"Enter a name."_s);
+        QCOMPARE(f.name->accessibleDescription(), u"Any topic."_s);
+        QVERIFY(!f.name->property("invalid").toBool());
+        QTest::keyClicks(f.name, u" "_s);
+        QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
+        QVERIFY(f.name->property("invalid").toBool() && f.label("problem").isEmpty());
+        QTest::keyClicks(f.name, u"a"_s);
+        QCOMPARE(f.name->accessibleDescription(), u"Any topic."_s);
+        QVERIFY(f.dialog.submitButton()->isEnabled());
+    }
+    void enter_shows_the_errors_of_untouched_fields() {
+        FrameFixture f;
+        QTest::keyClick(f.name, Qt::Key_Return);
+        QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
+        QVERIFY(f.sent<api::DeleteTopic>().empty());
+    }
+    void the_rule_of_a_hidden_field_does_not_apply() {
+        FrameFixture f;
+        f.dialog.form().setFieldVisible(f.name, false);
+        f.dialog.validate();
+        QVERIFY(f.dialog.submitButton()->isEnabled());
+    }
+    void a_command_is_sent_once_and_its_failure_keeps_the_dialog_open() {
+        FrameFixture f;
+        f.name->setText(u"orders"_s);
+        for (int press = 0; press < 2; ++press) QTest::keyClick(f.name, Qt::Key_Return);
+        QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
+        QVERIFY(f.dialog.isBusy() && !f.dialog.submitButton()->isEnabled());
+        const int height = f.dialog.height();
+        f.answer(f.sent<api::DeleteTopic>()[0].first,
+                 api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
+        QVERIFY(f.dialog.isVisible() && f.label("dialogError").startsWith(u"Not so"_s));
+        QTRY_VERIFY(f.dialog.height() > height);
+        f.name->setText(u"empty"_s);
+        QVERIFY(f.label("dialogError").isEmpty());
+        QTest::keyClick(f.name, Qt::Key_Return);
+        f.answer(f.sent<api::DeleteTopic>().at(1).first, api::Done{});
+        QVERIFY(!f.dialog.isVisible() && f.dialog.result() == QDialog::Accepted);
+    }
+    void enter_never_triggers_a_dangerous_action() {
+        FrameFixture f(ui::DialogFrame::danger);
+        f.name->setText(u"orders"_s);
+        QTest::keyClick(f.name, Qt::Key_Return);
+        f.dialog.submitButton()->setFocus();
+        QTest::keyClick(f.dialog.submitButton(), Qt::Key_Return);
+        QVERIFY(f.sent<api::DeleteTopic>().empty() && f.dialog.isVisible());
+        QTest::keyClick(f.dialog.submitButton(), Qt::Key_Space);
+        QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
+    }
+    void tab_reaches_cancel_after_the_fields_and_enter_presses_it() {
+        FrameFixture f;
+        f.name->setText(u"orders"_s);
+        QTest::keyClick(f.name, Qt::Key_Tab);
+        QVERIFY(f.dialog.dismissButton()->hasFocus());
+        QTest::keyClick(f.dialog.dismissButton(), Qt::Key_Return);
+        QVERIFY(f.sent<api::DeleteTopic>().empty() && !f.dialog.isVisible());
+    }
+    void a_cancelled_dialog_is_not_accepted_by_a_late_response() {
+        FrameFixture f;
+        const ui::DialogFrame::Completion complete = f.dialog.beginWork();
+        f.dialog.reject();
+        complete({});
+        QCOMPARE(f.dialog.result(), int{QDialog::Rejected});
+    }
+};
+
+RIPARIUM_TEST(DialogFrameTest)
+#include "dialog_frame_test.moc"
