@@ -99,3 +99,4 @@ private slots:
 
 RIPARIUM_TEST(InternalItemsTest)
 #include "internal_items_test.moc"
+#include "ui/core/models/event_text.h"

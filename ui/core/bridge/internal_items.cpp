@@ -2,7 +2,6 @@
 
 #include "api/analysis/internal.h"
 #include "api/analysis/partition_state.h"
-#include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 
 #include <QRegularExpression>
@@ -71,18 +70,6 @@ bool isClientHidden(std::string_view id) {
 
 bool isPartitionHidden(const api::PartitionRow& row, const api::Reach& reach) {
     return isTopicHidden(row.key.topic) && api::state_of(row, reach) == api::PartitionState::healthy;
-}
-
-bool isEventHidden(const api::Event& event) {
-    const auto isAboutHiddenItem = [](const auto& body) {
-        if constexpr (requires { std::string_view(body.topic); })
-            return isTopicHidden(body.topic);
-        else if constexpr (requires { std::string_view(body.group); })
-            return isGroupHidden(body.group);
-        else
-            return false;
-    };
-    return std::visit(isAboutHiddenItem, event.body) && severityOf(event) != EventSeverity::bad;
 }
 
 std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows) {

@@ -3,7 +3,6 @@
 // their readable names. Every list, count and chart asks here. UI thread.
 
 #include "api/analysis/reach.h"
-#include "api/events/events.h"
 
 #include <QObject>
 
@@ -32,8 +31,6 @@ bool isGroupHidden(std::string_view id);
 bool isClientHidden(std::string_view id);
 /// A partition that is not healthy is never hidden.
 bool isPartitionHidden(const api::PartitionRow& row, const api::Reach& reach);
-/// An event that reports a failure is never hidden.
-bool isEventHidden(const api::Event& event);
 
 /// The brokers, with the leaders and replicas of hidden topics left out of their counts.
 std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows);
