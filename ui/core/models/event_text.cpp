@@ -403,6 +403,18 @@ const style::StateColors& colorsOf(EventSeverity meaning) {
     return c.bad;
 }
 
+bool isEventHidden(const api::Event& event) {
+    const auto isAboutHiddenItem = [](const auto& body) {
+        if constexpr (requires { std::string_view(body.topic); })
+            return isTopicHidden(body.topic);
+        else if constexpr (requires { std::string_view(body.group); })
+            return isGroupHidden(body.group);
+        else
+            return false;
+    };
+    return std::visit(isAboutHiddenItem, event.body) && severityOf(event) != EventSeverity::bad;
+}
+
 QString nodeName(const api::NodeRef& node) {
     return (node.kind == api::NodeKind::broker ? EventText::tr("Broker %1") : EventText::tr("Controller %1"))
         .arg(node.id);
