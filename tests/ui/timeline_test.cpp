@@ -35,6 +35,11 @@ private slots:
         const ui::style::Colors& c = ui::style::colors();
         QCOMPARE(colorOf(api::IsrChanged{"orders", 3, {1, 2, 3}, {1, 3}}), c.warning.shape);
         QCOMPARE(colorOf(api::IsrChanged{"orders", 3, {1, 3}, {1, 2, 3}}), c.ok.shape);
+        QCOMPARE(
+            colorOf(api::IsrChanged{"orders", 3, {1, 2, 3}, {1, 3}, api::IsrChangeReason::broker_shutdown}),
+            c.info.shape);
+        QCOMPARE(colorOf(api::ReplicaTruncated{"orders", 3, 1, 68, 60, 5, false}), c.warning.shape);
+        QCOMPARE(colorOf(api::ReplicaTruncated{"orders", 3, 1, 68, 60, 5, true}), c.info.shape);
         QCOMPARE(colorOf(api::RecordsLost{"orders", 3, 1, 60, 40}), c.bad.shape);
         QCOMPARE(colorOf(api::FaultLifted{}), c.ok.shape);
     }

@@ -97,8 +97,8 @@ NodeDiagnosis diagnose_node(const RowStore& rows, const NodeRef& node) {
     else if (status->state == NodeState::offline)
         diagnosis.condition = NodeCondition::offline;
     const auto& maintenance = rows.cluster.maintenance;
-    if (diagnosis.condition == NodeCondition::offline && maintenance &&
-        node == NodeRef{NodeKind::broker, maintenance->broker})
+    // Brokers and controllers share one range of IDs.
+    if (diagnosis.condition == NodeCondition::offline && maintenance && node.id == maintenance->broker)
         diagnosis.condition = NodeCondition::maintenance;
     if (const auto broker = rows.brokers.find({node.id});
         diagnosis.condition == NodeCondition::fenced && broker != rows.brokers.end()) {

@@ -296,6 +296,44 @@ void add_service_problems(const ServiceStatus& service, std::vector<Problem>& pr
                             .service = service.id});
 }
 
+/// Whether the node is down, or still catching up, only because a rolling restart has restarted it.
+bool is_being_restarted(const RowStore& rows, const NodeRef& node) {
+    if (!rows.cluster.maintenance || rows.cluster.maintenance->broker != node.id) return false;
+    const NodeDiagnosis it = diagnose_node(rows, node);
+    const bool rejoins = it.condition == NodeCondition::fenced && it.reason != StateReason::session_expired;
+    return !it.fault &&
+           (it.condition == NodeCondition::none || it.condition == NodeCondition::maintenance || rejoins);
+}
+
+/// Partitions that are offline or refuse writes are never planned: clients fail, whatever the reason.
+bool is_planned(const RowStore& rows, const Problem& problem) {
+    const auto restarts = [&](const NodeDiagnosis& it) {
+        return it.condition != NodeCondition::apart && is_being_restarted(rows, it.node);
+    };
+    switch (problem.kind) {
+    case ProblemKind::broker_lost:
+    case ProblemKind::controller_lost:
+        return is_being_restarted(rows, *problem.node);
+    case ProblemKind::under_replicated:
+    case ProblemKind::at_min_isr:
+        return !problem.causes.empty() && std::ranges::all_of(problem.causes, restarts);
+    case ProblemKind::no_active_controller:
+    case ProblemKind::quorum_at_minimum: {
+        const auto restarted = [&](const auto& it) {
+            return is_being_restarted(rows, {NodeKind::controller, it.first.id});
+        };
+        const auto works = [&](const auto& it) {
+            return restarted(it) ||
+                   diagnose_node(rows, {NodeKind::controller, it.first.id}).condition == NodeCondition::none;
+        };
+        return std::ranges::any_of(rows.controllers, restarted) &&
+               std::ranges::all_of(rows.controllers, works);
+    }
+    default:
+        return false;
+    }
+}
+
 /// Lists the worst clients, and among equals those that have been unhealthy for longest.
 void add_client_problems(std::span<const Client> clients, std::vector<Problem>& problems) {
     std::vector<const Client*> unhealthy;
@@ -342,6 +380,10 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
         problems.push_back(
             {.kind = ProblemKind::machine_overloaded, .severity = Severity::info, .total = percent});
     add_certificates(rows.cluster.security, problems);
+    for (Problem& problem : problems) {
+        problem.planned = is_planned(rows, problem);
+        if (problem.planned) problem.severity = Severity::info;
+    }
     std::ranges::stable_sort(problems, {}, [](const Problem& it) {
         // A broker that is fenced without an injected fault is an effect of the controllers' state.
         const bool follows = it.condition == NodeCondition::fenced && !it.fault;

@@ -67,8 +67,9 @@ api::LeaderChangeReason leader_change_reason(const metadata::ClusterImage& image
     if (info.recovering) return Why::unclean_election;
     if (from == base::no_broker) return Why::broker_returned;
     const metadata::BrokerRegistration* old = image.broker(from);
+    // A controlled shutdown ends with fencing, which can arrive in the same batch of metadata.
+    if (old && old->in_controlled_shutdown) return Why::broker_shutdown;
     if (!old || old->fenced) return Why::broker_fenced;
-    if (old->in_controlled_shutdown) return Why::broker_shutdown;
     if (!contains(info.replicas, from)) return Why::reassignment;
     return info.leader == info.replicas[0] ? Why::preferred_election : Why::unknown;
 }
@@ -78,8 +79,8 @@ api::IsrChangeReason isr_shrink_reason(const metadata::ClusterImage& image, base
     using Why = api::IsrChangeReason;
     if (!contains(info.replicas, gone) || contains(info.removing, gone)) return Why::reassignment;
     const metadata::BrokerRegistration* broker = image.broker(gone);
-    if (!broker || broker->fenced) return Why::broker_fenced;
-    return broker->in_controlled_shutdown ? Why::broker_shutdown : Why::fell_behind;
+    if (broker && broker->in_controlled_shutdown) return Why::broker_shutdown;
+    return !broker || broker->fenced ? Why::broker_fenced : Why::fell_behind;
 }
 
 /// Whether `self` gave up its leadership on request, instead of losing it.

@@ -1,5 +1,6 @@
 #include "session/local/cluster_state_aggregator.h"
 
+#include "api/analysis/partition_state.h"
 #include "api/analysis/restart_readiness.h"
 #include "session/local/snapshot_builder.h"
 #include "session/local/topic_row.h"
@@ -8,6 +9,15 @@
 #include <utility>
 
 namespace local {
+namespace {
+
+std::size_t count_partitions_if(const auto& topics, const auto& matches) {
+    std::ptrdiff_t count = 0;
+    for (const auto& [name, topic] : topics) count += std::ranges::count_if(topic.partitions, matches);
+    return static_cast<std::size_t>(count);
+}
+
+} // namespace
 
 ClusterStateAggregator::ClusterStateAggregator(api::Feed& feed, const base::Clock& clock)
     : feed_(feed), clock_(clock) {}
@@ -211,18 +221,13 @@ bool ClusterStateAggregator::online(api::NodeRef node) const {
 
 bool ClusterStateAggregator::has_offline_partitions() const {
     const std::lock_guard lock(mutex_);
-    return std::ranges::any_of(topics_, [](const auto& topic) {
-        return std::ranges::any_of(topic.second.partitions, [](const auto& row) { return row.leader < 0; });
-    });
+    return count_partitions_if(topics_, [](const auto& row) { return row.leader < 0; }) > 0;
 }
 
 std::size_t ClusterStateAggregator::out_of_sync_count() const {
     const std::lock_guard lock(mutex_);
-    std::size_t count = 0;
-    for (const auto& [name, topic] : topics_)
-        for (const auto& row : topic.partitions)
-            if (row.leader < 0 || row.isr.size() < row.replicas.size()) ++count;
-    return count;
+    return count_partitions_if(
+        topics_, [](const auto& row) { return row.leader < 0 || row.isr.size() < row.replicas.size(); });
 }
 
 bool ClusterStateAggregator::ready_for_restart() const {
@@ -254,20 +259,14 @@ std::map<api::PartitionKey, std::int64_t> ClusterStateAggregator::open_transacti
 
 std::size_t ClusterStateAggregator::non_preferred_leader_count() const {
     const std::lock_guard lock(mutex_);
-    std::size_t count = 0;
-    for (const auto& [name, topic] : topics_)
-        for (const auto& row : topic.partitions)
-            if (row.leader >= 0 && row.leader != row.replicas.front()) ++count;
-    return count;
+    return count_partitions_if(
+        topics_, [](const auto& row) { return row.leader >= 0 && row.leader != row.replicas.front(); });
 }
 
 std::size_t ClusterStateAggregator::replica_count_on(base::BrokerId broker) const {
     const std::lock_guard lock(mutex_);
-    std::size_t count = 0;
-    for (const auto& [name, topic] : topics_)
-        for (const auto& row : topic.partitions)
-            if (std::ranges::find(row.replicas, broker.value) != row.replicas.end()) ++count;
-    return count;
+    return count_partitions_if(topics_,
+                               [&](const auto& row) { return api::contains(row.replicas, broker.value); });
 }
 
 std::optional<api::PartitionRow> ClusterStateAggregator::partition(const api::PartitionKey& key) const {
@@ -558,27 +557,13 @@ bool ClusterStateAggregator::resumes_after_crash(const api::PartitionKey& key, b
         const auto other = brokers_.find(base::BrokerId(id));
         return other != brokers_.end() && other->second.reported_state != api::NodeState::offline;
     };
-    return std::ranges::count(in_sync, broker.value) > 0 &&
+    return api::contains(in_sync, broker.value) &&
            !events_.conditions().emptied_brokers.contains(broker.value) && std::ranges::all_of(in_sync, runs);
 }
 
 void ClusterStateAggregator::publish_topic(Topic& topic) {
-    api::TopicRow& row = topic.row;
-    row.size = row.remote_size = row.records = 0;
-    row.bytes_in_rate = row.records_in_rate = 0;
-    for (std::size_t i = 0; i < topic.reports.size(); ++i) {
-        const node::PartitionReport& report = topic.reports[i];
-        // Only leaders report sizes, so each follower counts as a full copy.
-        row.size += report.size * std::ssize(topic.partitions[i].replicas);
-        if (report.remote) row.remote_size += report.remote->size;
-        if (!report.topic.empty())
-            row.records += topic.partitions[i].high_watermark - report.log_start_offset;
-        row.bytes_in_rate += report.bytes_in_rate;
-        row.records_in_rate += report.records_in_rate;
-        if (report.last_record_ms)
-            row.last_record_ms = std::max(row.last_record_ms.value_or(0), *report.last_record_ms);
-    }
-    feed_.put(row);
+    update_topic_totals(topic.reports, topic.partitions, topic.row);
+    feed_.put(topic.row);
 }
 
 void ClusterStateAggregator::publish_az(const std::string& name) {

@@ -23,4 +23,21 @@ void update_topic_row(const node::TopicReport& report, api::TopicRow& row) {
     row.local_retention_bytes = report.local_retention_bytes;
 }
 
+void update_topic_totals(const std::vector<node::PartitionReport>& reports,
+                         const std::vector<api::PartitionRow>& partitions, api::TopicRow& row) {
+    row.size = row.remote_size = row.records = 0;
+    row.bytes_in_rate = row.records_in_rate = 0;
+    for (std::size_t i = 0; i < reports.size(); ++i) {
+        const node::PartitionReport& report = reports[i];
+        // Only leaders report sizes, so each follower counts as a full copy.
+        row.size += report.size * std::ssize(partitions[i].replicas);
+        if (report.remote) row.remote_size += report.remote->size;
+        if (!report.topic.empty()) row.records += partitions[i].high_watermark - report.log_start_offset;
+        row.bytes_in_rate += report.bytes_in_rate;
+        row.records_in_rate += report.records_in_rate;
+        if (report.last_record_ms)
+            row.last_record_ms = std::max(row.last_record_ms.value_or(0), *report.last_record_ms);
+    }
+}
+
 } // namespace local

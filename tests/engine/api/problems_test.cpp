@@ -204,6 +204,20 @@ private slots:
         QCOMPARE(find_problem(problems_of(rows), ProblemKind::broker_lost).condition,
                  NodeCondition::maintenance);
     }
+    void a_rolling_restart_explains_only_what_the_restarted_broker_causes() {
+        RowStore rows = three_azs();
+        rows.brokers[{2}].state = NodeState::offline;
+        rows.cluster.maintenance = MaintenanceProgress{.broker = 2, .total = 3};
+        put(rows, "orders", 0, {1, 2, 3}, {1, 3}, 1);
+        QCOMPARE(kinds(rows).size(), 3U);
+        for (const Problem& problem : problems_of(rows)) QCOMPARE(problem.severity, Severity::info);
+        put(rows, "clicks", 0, {1, 3}, {1}, 1);
+        rows.partitions[{"clicks", 0}].min_insync_replicas = 1;
+        put(rows, "lone", 0, {2}, {}, -1);
+        const auto all = problems_of(rows);
+        QCOMPARE(find_problem(all, ProblemKind::under_replicated).severity, Severity::warning);
+        QCOMPARE(find_problem(all, ProblemKind::partitions_offline).severity, Severity::bad);
+    }
 };
 
 RIPARIUM_TEST(ProblemsTest)

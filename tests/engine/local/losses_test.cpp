@@ -173,6 +173,39 @@ private slots:
         QCOMPARE(run.lost().committed, 40);
         QCOMPARE(run.lost().uncommitted, 5);
     }
+    void records_in_flight_at_a_handover_are_no_loss_unless_they_were_acknowledged() {
+        for (const bool follower_is_first : {false, true})
+            for (const std::int64_t acknowledged_end : {100, 103}) {
+                AggregatorRunFixture run;
+                run.report_topic(4);
+                run.report_leader(4, 0, 100);
+                run.report_topic(5);
+                const api::ReplicaTruncated cut{"orders", 0, 3, 108, 100, 5};
+                if (follower_is_first) run.aggregator.event(cut);
+                run.aggregator.handed_over(
+                    {"orders", base::Uuid::metadata_topic(), 0, 2, 5, 108, acknowledged_end});
+                if (!follower_is_first) run.aggregator.event(cut);
+                QCOMPARE(run.lost().uncommitted, acknowledged_end - 100);
+            }
+    }
+    void a_handover_does_not_excuse_a_later_truncation() {
+        const node::HandoverReport handover{"orders", {}, 3, 2, 5, 108, 100};
+        QVERIFY(without_unacknowledged({"orders", 3, 2, 108, 100, 7}, handover).planned);
+        QVERIFY(!without_unacknowledged({"orders", 3, 1, 108, 100, 7}, handover).planned);
+        QVERIFY(!without_unacknowledged({"orders", 3, 2, 200, 190, 7}, handover).planned);
+    }
+    void only_the_first_election_of_a_replica_that_was_in_sync_resumes_after_a_crash() {
+        AggregatorRunFixture run;
+        run.report_topic(4);
+        const auto resumes = [&](std::int32_t broker) {
+            return run.aggregator.resumes_after_crash({"orders", 0}, base::BrokerId(broker));
+        };
+        QVERIFY(!resumes(1)); // It is not running yet.
+        run.report_leader(4, 0, 100, {}, api::NodeState::starting);
+        QVERIFY(resumes(1) && !resumes(2));
+        run.report_leader(5, 100, 100);
+        QVERIFY(!resumes(1));
+    }
     void records_truncated_by_several_replicas_are_counted_once() {
         const Committed known{6, 200};
         api::PartitionRow row;

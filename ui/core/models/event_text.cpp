@@ -241,7 +241,8 @@ struct SeverityClassifier {
     }
     EventSeverity operator()(const api::BrokerStateChanged& event) const {
         if (event.state == api::NodeState::online) return EventSeverity::good;
-        if (event.state == api::NodeState::fenced) return EventSeverity::bad;
+        if (event.state == api::NodeState::fenced && event.reason != api::StateReason::shutting_down)
+            return EventSeverity::bad;
         return event.state == api::NodeState::offline ? EventSeverity::plain : EventSeverity::news;
     }
     EventSeverity operator()(const api::ControllerElected&) const { return EventSeverity::news; }
@@ -251,10 +252,14 @@ struct SeverityClassifier {
         return event.to < 0 || unclean ? EventSeverity::bad : EventSeverity::news;
     }
     EventSeverity operator()(const api::IsrChanged& event) const {
-        if (event.after.size() < event.before.size()) return EventSeverity::warning;
+        const bool planned = event.reason == api::IsrChangeReason::broker_shutdown ||
+                             event.reason == api::IsrChangeReason::reassignment;
+        if (event.after.size() < event.before.size() && !planned) return EventSeverity::warning;
         return event.after.size() > event.before.size() ? EventSeverity::good : EventSeverity::news;
     }
-    EventSeverity operator()(const api::ReplicaTruncated&) const { return EventSeverity::warning; }
+    EventSeverity operator()(const api::ReplicaTruncated& event) const {
+        return event.planned ? EventSeverity::news : EventSeverity::warning;
+    }
     EventSeverity operator()(const api::RecordsLost&) const { return EventSeverity::bad; }
     EventSeverity operator()(const api::StartupFindingReported&) const { return EventSeverity::warning; }
     EventSeverity operator()(const api::FaultStarted& event) const {

@@ -202,6 +202,7 @@ void add_derived(json::object& object, const api::PartitionLoss& loss) {
 }
 
 void add_derived(json::object& object, const api::Problem& problem) {
+    add_if_set(object, "planned", problem.planned);
     add_if_set(object, "az", problem.az);
     add_if_set(object, "to_az", problem.to_az);
     add_if_set(object, "service", problem.service);

@@ -185,6 +185,7 @@ void RollingRestartService::await_healthy(NodeHost::Done done) {
     // A wait longer than a leader election is shown to the user, who can then see the cause and cancel it.
     cluster_.waits.until(is_over, election_time, [this, is_over, report](bool in_time) {
         if (in_time) return report(true);
+        if (cluster_.row.maintenance) return cluster_.waits.until(is_over, no_timeout, report);
         const std::vector<node::Config>& brokers = cluster_.plan.brokers;
         cluster_.row.maintenance =
             api::MaintenanceProgress{.broker = brokers.front().id.value,
@@ -200,9 +201,17 @@ void RollingRestartService::restart_controllers(std::size_t first, NodeHost::Don
         if (!healthy || first >= cluster_.plan.controllers.size()) return done(healthy);
         const api::NodeRef controller{api::NodeKind::controller, cluster_.plan.controllers[first].id.value};
         const auto on_started = [this, first, done](const base::Result<>& started) {
-            if (!started) return done(started);
-            restart_controllers(first + 1, done);
+            if (started) return restart_controllers(first + 1, done);
+            cluster_.row.maintenance.reset();
+            cluster_.publish_row();
+            done(started);
         };
+        // Naming the controller marks its absence as planned, until await_healthy() has seen it return.
+        cluster_.row.maintenance =
+            api::MaintenanceProgress{.broker = controller.id,
+                                     .total = static_cast<std::int32_t>(cluster_.plan.brokers.size()),
+                                     .waiting_for_isr = true};
+        cluster_.publish_row();
         services_.faults.nodes()->stop(*cluster_.fleet->node(controller),
                                        [this, controller, on_started](const base::Result<>&) {
                                            if (NodeCommands* nodes = services_.faults.nodes())
