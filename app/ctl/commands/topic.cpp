@@ -1,6 +1,7 @@
 // ripariumctl topic ...
 
 #include "api/analysis/destructive_configs.h"
+#include "api/analysis/partition_state.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -53,8 +54,17 @@ std::int64_t count_partitions(const api::TopicMetadata& topic, bool (*those)(con
 bool has_no_leader(const api::PartitionMetadata& partition) {
     return partition.leader < 0;
 }
-bool has_out_of_sync_replicas(const api::PartitionMetadata& partition) {
-    return partition.isr.size() < partition.replicas.size();
+
+/// Applies the rule of `status`. Metadata lists a replica that is being added like one that has fallen
+/// behind, so a partition's row is used if there is one.
+std::int64_t count_under_replicated(const api::TopicMetadata& topic, const api::RowStore& rows) {
+    const api::Reach reach(rows);
+    return std::ranges::count_if(topic.partitions, [&](const api::PartitionMetadata& it) {
+        const auto found = rows.partitions.find({topic.name, it.index});
+        const api::PartitionRow listed{.leader = it.leader, .replicas = it.replicas, .isr = it.isr};
+        return api::counts_as(api::state_of(found == rows.partitions.end() ? listed : found->second, reach),
+                              api::PartitionState::under_replicated);
+    });
 }
 
 /// Kafka's metadata does not tell that a volume is full, so a local cluster's rows are needed.
@@ -78,7 +88,7 @@ std::string state_of(const api::TopicMetadata& topic, const api::RowStore& rows)
         return fmt::format("{} offline", offline);
     if (const auto full = count_on_full_volumes(topic, rows))
         return fmt::format("{} refusing writes (volume full)", full);
-    if (const auto behind = count_partitions(topic, has_out_of_sync_replicas))
+    if (const auto behind = count_under_replicated(topic, rows))
         return fmt::format("{} under-replicated", behind);
     return "healthy";
 }
@@ -130,7 +140,7 @@ json::object json_of(const api::TopicMetadata& topic, const api::RowStore& rows)
             {"partitions", topic.partitions.size()},
             {"replicas", replicas_of(topic)},
             {"offline", count_partitions(topic, has_no_leader)},
-            {"under_replicated", count_partitions(topic, has_out_of_sync_replicas)},
+            {"under_replicated", count_under_replicated(topic, rows)},
             {"volume_full", count_on_full_volumes(topic, rows)}};
 }
 
