@@ -1,6 +1,7 @@
 // ripariumctl metrics, top, clients and alarm ...
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/client_health_text.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -171,17 +172,17 @@ std::string advice_for(const api::ClientFinding& it) {
 
 std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows) {
     std::ranges::stable_sort(clients, std::greater(), [](const api::Client& it) {
-        return std::pair(it.bytes_in_rate + it.bytes_out_rate, it.connections);
+        return std::tuple(it.health.state, it.bytes_in_rate + it.bytes_out_rate, it.connections);
     });
     clients.resize(std::min(max_rows, clients.size()));
-    Table table{"CLIENT",      "IN B/S",  "OUT B/S",  "REQUESTS/S", "THROTTLE MS",
-                "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL",  "AZ"};
+    Table table{"CLIENT",      "HEALTH",  "IN B/S",   "OUT B/S",   "REQUESTS/S", "THROTTLE MS",
+                "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL", "AZ"};
     for (const api::Client& it : clients)
         table.row({it.name.id.size() > 60 ? it.name.id.substr(0, 57) + "..." : it.name.id,
-                   format_metric_value(it.bytes_in_rate), format_metric_value(it.bytes_out_rate),
-                   format_metric_value(it.request_rate), format_metric_value(it.throttle_ms),
-                   format_metric_value(it.connections), it.name.software + ' ' + it.name.version,
-                   it.name.listener, it.name.principal, it.rack});
+                   health_label(it.health), format_metric_value(it.bytes_in_rate),
+                   format_metric_value(it.bytes_out_rate), format_metric_value(it.request_rate),
+                   format_metric_value(it.throttle_ms), format_metric_value(it.connections),
+                   it.name.software + ' ' + it.name.version, it.name.listener, it.name.principal, it.rack});
     return table.text();
 }
 
@@ -324,8 +325,10 @@ int top(const Invocation& call) {
         auto response = external ? api::ClientsResponse()
                                  : cluster.send_request<api::ClientsResponse>(api::DescribeClients{});
         if (!response) break;
-        std::erase_if(response->clients,
-                      [](const api::Client& it) { return it.connections == 0 && it.request_rate == 0; });
+        std::erase_if(response->clients, [](const api::Client& it) {
+            return it.connections == 0 && it.request_rate == 0 &&
+                   it.health.state <= api::ClientState::healthy;
+        });
         std::string page = time_text(time_s * 1000).substr(0, 19);
         page += health_line(cluster.rows());
         page +=
@@ -367,6 +370,8 @@ int clients(const Invocation& call) {
     std::string advice;
     for (const api::Client& it : response->clients) {
         json::object findings;
+        if (it.health.state > api::ClientState::healthy)
+            advice += printable(it.name.id + ' ' + health_cause_text(it.health)) + '\n';
         for (const api::ClientFinding& finding : it.findings) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
             advice += printable(it.name.id + ' ' + advice_for(finding)) + '\n';
@@ -384,6 +389,7 @@ int clients(const Invocation& call) {
                        {"bytes_in_rate", base::json_number(it.bytes_in_rate)},
                        {"bytes_out_rate", base::json_number(it.bytes_out_rate)},
                        {"throttle_ms", it.throttle_ms},
+                       {"health", health_json(it.health)},
                        {"findings", std::move(findings)}});
     }
     if (call.wants_json()) return print_json(all);
@@ -489,8 +495,8 @@ Commands metrics_commands() {
          "  ripariumctl metrics open"},
         {section::monitoring, "metrics export", "prometheus|grafana", "Print a Prometheus scrape config or a Grafana dashboard", Target::local_cluster, metrics_export, {},
          "  ripariumctl metrics export prometheus > prometheus.yml"},
-        {section::monitoring, "clients", "", "List connected clients with configuration advice", Target::local_cluster, clients, {output_option},
-         "  ripariumctl clients -o json"},
+        {section::monitoring, "clients", "", "List clients with their health and configuration advice", Target::local_cluster, clients, {output_option},
+         "A client is healthy, degraded, failing or disconnected. The causes are denied, errors, no_response, lag_stalled, lag_growing, retrying and throttled.\n  ripariumctl clients -o json"},
         {{}, "alarm", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option}, {}},
         {section::monitoring, "alarm list", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option},
          "  ripariumctl alarm ls"},

@@ -238,6 +238,37 @@ private slots:
         QVERIFY(registry.clients().empty());
     }
 
+    void a_consumer_is_degraded_while_its_lag_grows_and_recovers() {
+        metrics::ClientRegistry registry;
+        std::int64_t offset = 0, lag = 0;
+        const auto run = [&](int seconds, std::int64_t growth) {
+            for (int second = 0; second < seconds; ++second) {
+                if (second % 5 == 0) offset += 50;
+                lag += growth;
+                registry.take(metrics::Sample{.broker = 1,
+                                              .clients = {{{"slow"}, {.connections = 1, .groups = {"g"}}}}});
+                registry.tick({{{"SumOffsetLag", 0, "t", "g"}, static_cast<double>(lag)}},
+                              {.groups = {{"g", "Stable", 1, {{"t", 0, offset}}}}}, 1000);
+            }
+            return registry.clients().at(0).health.cause;
+        };
+        QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
+        QCOMPARE(run(15, -10), api::ClientCause::none);
+    }
+
+    void a_flood_of_failed_logins_lists_a_limited_number_of_clients() {
+        metrics::ClientRegistry registry;
+        for (int n = 0; n < 5000; ++n)
+            registry.take(api::AccessRefused{.cause = api::RefusalCause::user_unknown,
+                                             .client_id = std::string(30'000, 'x'),
+                                             .principal = "User:" + std::to_string(n)});
+        registry.tick({}, {}, 1000);
+        const std::vector<api::Client> clients = registry.clients();
+        QCOMPARE(clients.size(), metrics::ClientRegistry::max_denied_clients);
+        QCOMPARE(clients[0].health.state, api::ClientState::failing);
+        QVERIFY(clients[0].name.id.size() < 1000);
+    }
+
     void settings_and_dashboards_round_trip_and_errors_give_a_position() {
         const api::MonitoringSettings settings{
             true, "/logs", {{"net", base::log::Level::debug}}, metrics::recommended_alarms()};

@@ -1,0 +1,80 @@
+#include "app/ctl/client_health_text.h"
+
+#include "base/enum_names.h"
+#include "session/local/control/security_json.h"
+
+#include <fmt/format.h>
+
+namespace ctl {
+namespace {
+
+constexpr std::string_view client_state_names[] = {"disconnected", "healthy", "degraded", "failing"};
+constexpr std::string_view client_cause_names[] = {"none",        "denied",      "errors",   "no_response",
+                                                   "lag_stalled", "lag_growing", "retrying", "throttled"};
+
+std::string client_denial_text(const api::AccessRefused& denial) {
+    const boost::json::object event = local::refusal_json(denial);
+    const std::string_view cause = event.at("cause").as_string();
+    if (!denial.resource)
+        return fmt::format("fails to authenticate ({}). Check its credentials and security.protocol.", cause);
+    return fmt::format("is denied {} requests for '{}' as {} ({}). Change the ACLs or the IAM policy.",
+                       denial.api, denial.resource->name, denial.principal, cause);
+}
+
+} // namespace
+
+std::string health_label(const api::ClientHealth& health) {
+    const std::string state(base::name_of_enum(client_state_names, health.state));
+    return health.cause == api::ClientCause::none
+               ? state
+               : fmt::format("{} ({})", state, base::name_of_enum(client_cause_names, health.cause));
+}
+
+std::string health_cause_text(const api::ClientHealth& health) {
+    using enum api::ClientCause;
+    switch (health.cause) {
+    case none:
+        break;
+    case denied:
+        return health.denial ? client_denial_text(*health.denial) : "";
+    case errors:
+        return fmt::format("gets {} for topic {}: {}", kafka::name(health.error), health.topic,
+                           kafka::message(health.error));
+    case no_response:
+        return fmt::format("gets no response from {} of the partitions of {}{}. See 'ripariumctl status'.",
+                           health.amount, health.topic,
+                           !health.az.empty() ? fmt::format(", because AZ {} is cut off", health.az)
+                           : health.broker >= 0
+                               ? fmt::format(", because broker {} is unreachable", health.broker)
+                               : "");
+    case lag_stalled:
+        return fmt::format("is in group {}, which is {} records behind and neither fetches nor commits.",
+                           health.group, health.amount);
+    case lag_growing:
+        return fmt::format(
+            "is in group {}, whose lag of {} records is growing. Add consumers or process faster.",
+            health.group, health.amount);
+    case retrying:
+        return "keeps sending requests to brokers that are not the leader. See 'ripariumctl events'.";
+    case throttled:
+        return fmt::format("is throttled for {} ms. Raise its quota or lower its rate.", health.amount);
+    }
+    return {};
+}
+
+boost::json::object health_json(const api::ClientHealth& health) {
+    boost::json::object object{{"state", base::name_of_enum(client_state_names, health.state)}};
+    if (health.cause == api::ClientCause::none) return object;
+    object["cause"] = base::name_of_enum(client_cause_names, health.cause);
+    object["since_ms"] = health.since_ms;
+    object["message"] = health_cause_text(health);
+    if (!health.topic.empty()) object["topic"] = health.topic;
+    if (!health.group.empty()) object["group"] = health.group;
+    if (!health.az.empty()) object["az"] = health.az;
+    if (health.broker >= 0) object["broker"] = health.broker;
+    if (health.error != kafka::ErrorCode::none) object["error"] = kafka::name(health.error);
+    if (health.denial) object["denial"] = local::refusal_json(*health.denial);
+    return object;
+}
+
+} // namespace ctl

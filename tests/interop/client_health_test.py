@@ -1,0 +1,197 @@
+#!/usr/bin/env python3
+"""Checks the health of real clients, and that planned work raises no warning."""
+import json
+import shutil
+import threading
+import unittest
+
+import confluent_kafka
+
+import fault_harness
+from control_test import status
+from server import Folder, Server
+from waiting import until, until_equal
+
+
+class Writer(threading.Thread):
+    """Produces continuously, whatever the errors, and counts them by name."""
+
+    def __init__(self, bootstrap, name, topic, pause=0.02, **settings):
+        super().__init__(daemon=True)
+        self.topic, self.pause, self.stopped, self.acknowledged, self.errors = topic, pause, threading.Event(), 0, set()
+        self.producer = confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'client.id': name, 'log_level': 0, 'linger.ms': 0,
+                                                  'sticky.partitioning.linger.ms': 0, **settings})
+
+    def delivered(self, error, _message):
+        if error:
+            self.errors.add(error.name())
+        else:
+            self.acknowledged += 1
+
+    def run(self):
+        while not self.stopped.wait(self.pause):
+            try:
+                self.producer.produce(self.topic, b'.' * 100, on_delivery=self.delivered)
+            except confluent_kafka.KafkaException as error:
+                self.errors.add(error.args[0].name())
+            self.producer.poll(0)
+
+    def close(self):
+        self.stopped.set()
+        self.join()
+        self.producer = None
+
+
+class HealthCase(unittest.TestCase):
+    def setUp(self):
+        self.folder = self.enterContext(Folder())
+        self.server = None
+
+    def serve(self, *arguments):
+        self.server = self.enterContext(Server('--preset', 'ha', '--data-dir', self.folder, *arguments))
+
+    def write(self, name, topic, bootstrap=None, **settings):
+        writer = Writer(bootstrap or self.server.bootstrap, name, topic, **settings)
+        writer.start()
+        self.addCleanup(writer.close)
+        return writer
+
+    def health(self, name):
+        return next((it['health'] for it in json.loads(self.server.ctl('clients', '-o', 'json')) if it['client_id'] == name), {})
+
+    def await_health(self, name, state, cause=None):
+        until_equal(lambda: tuple(map(self.health(name).get, ('state', 'cause'))), (state, cause))
+        return self.health(name)
+
+    def events(self, kind):
+        return [event for event in map(json.loads, self.server.ctl('events').splitlines()) if event['event'] == kind]
+
+
+class ClientHealth(HealthCase):
+    def test_a_denied_producer_fails_until_it_is_allowed_and_others_stay_healthy(self):
+        self.serve()
+        self.server.ctl('topic', 'create', 'orders:3', 'clicks:3')
+        self.server.ctl('acl', 'allow', '--principal', 'User:*', '--operation', 'all', '--topic', 'orders')
+        self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'orders')
+        shop, tracker = self.write('shop', 'orders'), self.write('tracker', 'clicks')
+        denial = self.await_health('shop', 'failing', 'denied')['denial']
+        self.assertEqual(denial['cause'], 'acl_denies')
+        self.assertIn('TOPIC_AUTHORIZATION_FAILED', shop.errors)
+        self.assertRegex(self.server.ctl('clients'), r"(?s)shop +failing \(denied\).*shop is denied Produce requests for 'orders'")
+        self.await_health('tracker', 'healthy')
+        self.server.ctl('acl', 'remove', '--principal', 'User:ANONYMOUS', '--yes')
+        self.await_health('shop', 'healthy')
+        tracker.close()
+        self.await_health('tracker', 'disconnected')
+
+    def test_a_producer_that_times_out_in_a_cut_az_fails_until_it_is_healed(self):
+        self.serve()
+        self.server.ctl('topic', 'create', 'lone:1:1')
+        leader = json.loads(self.server.ctl('topic', 'describe', 'lone', '-o', 'json'))[0]['partition_details'][0]['leader']
+        az = 'abc'[leader - 1]
+        shop = self.write('shop', 'lone', **{'message.timeout.ms': 2000})
+        batch = self.write('batch', 'lone')
+        until(lambda: shop.acknowledged and batch.acknowledged, 'records')
+        self.await_health('shop', 'healthy')
+        batch.close()
+        self.await_health('batch', 'disconnected')
+        self.server.ctl('az', 'cut', az)
+        health = self.await_health('shop', 'failing', 'no_response')
+        self.assertEqual((health['topic'], health['az'], health['broker']), ('lone', az, leader))
+        until(lambda: '_MSG_TIMED_OUT' in shop.errors, 'a timeout in the client')
+        until(lambda: status(self.folder)['brokers'][leader - 1]['state'] == 'fenced', 'the end of its session')
+        self.assertEqual((self.health('shop')['state'], self.health('batch')['state']), ('failing', 'disconnected'))
+        self.server.ctl('az', 'heal', az)
+        self.await_health('shop', 'healthy')
+
+    def test_a_wrong_password_and_a_missing_topic_are_named(self):
+        self.serve('--listeners', 'plaintext,sasl_plaintext')
+        self.server.ctl('user', 'add', 'alice')
+        self.write('typo', 'ordres', **{'allow.auto.create.topics': False})
+        self.write('intruder', 'orders', self.server.ready['listeners']['sasl_plaintext'], **{
+            'security.protocol': 'SASL_PLAINTEXT', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'alice', 'sasl.password': 'wrong'})
+        self.assertEqual(self.await_health('intruder', 'failing', 'denied')['denial']['cause'], 'password_wrong')
+        health = self.await_health('typo', 'failing', 'errors')
+        self.assertEqual((health['topic'], health['error']), ('ordres', 'UNKNOWN_TOPIC_OR_PARTITION'))
+
+
+class PlannedWork(HealthCase):
+    def warnings_during(self, *command):
+        """Runs the command, and returns the problems and client states other than notices that appeared meanwhile."""
+        work = threading.Thread(target=self.server.ctl, args=command)
+        work.start()
+        found = set()
+
+        def is_done():
+            found.update(it['kind'] for it in status(self.folder)['problems'] if it['severity'] != 'info')
+            found.update(filter(None, [self.health('shop').get('cause')]))
+            return not work.is_alive()
+        until(is_done, command, 180)
+        return found
+
+    def restart_with_records_in_flight(self, acks):
+        """Slow links leave records on the leader that no follower has when it shuts down."""
+        self.serve()
+        self.server.ctl('topic', 'create', 'orders:6')
+        for pair in 'ab', 'bc', 'ac':
+            self.server.ctl('link', 'set', *pair, '--latency', '30ms')
+        shop = self.write('shop', 'orders', pause=0.002, acks=acks)
+        until(lambda: shop.acknowledged > 100, 'records')
+        warnings = self.warnings_during('maintenance')
+        self.assertTrue(self.events('replica_truncated'))
+        return warnings
+
+    def test_a_rolling_restart_under_load_raises_no_warning(self):
+        self.assertEqual(self.restart_with_records_in_flight('all'), set())
+        self.assertNotIn('records_truncated', [it['kind'] for it in status(self.folder)['problems']])
+        shrinks = {it['reason'] for it in self.events('isr_changed') if len(it['after']) < len(it['before'])}
+        self.assertEqual(shrinks, {'broker_shutdown'})
+
+    def test_a_rolling_restart_reports_acknowledged_records_that_it_truncates(self):
+        self.restart_with_records_in_flight(1)
+        self.assertIn('records_truncated', [it['kind'] for it in status(self.folder)['problems']])
+
+    def test_a_rolling_change_that_restarts_the_controllers_raises_no_warning(self):
+        self.serve()
+        self.server.ctl('topic', 'create', 'orders:6')
+        self.assertEqual(self.warnings_during('config', 'set', '--rolling', 'auto.create.topics.enable=true'), set())
+
+    def test_a_moving_partition_is_not_under_replicated(self):
+        self.serve()
+        self.server.ctl('topic', 'create', 'orders:1:2')
+
+        def described():
+            return json.loads(self.server.ctl('topic', 'describe', 'orders', '-o', 'json'))[0]
+        first, second = described()['partition_details'][0]['replicas']
+        target = 6 - first - second
+        self.server.ctl('broker', 'stop', target)
+        self.server.ctl('reassign', 'orders', '0', f'{first},{target}')
+        until(lambda: len(described()['partition_details'][0]['replicas']) == 3, 'the move')
+        self.assertEqual((described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (0, 0))
+        self.server.ctl('broker', 'stop', second)
+        until_equal(lambda: (described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (1, 1))
+
+    def test_a_restart_after_kill_9_shows_no_unclean_election(self):
+        killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
+        killed.ctl('topic', 'create', 'orders:6', 'lone:3:1')
+        killed.ctl('produce', 'orders', stdin='kept')
+        killed.kill()
+        self.serve()
+        fault_harness.await_healthy(self, self.folder)
+        until(lambda: len({(it['topic'], it['partition']) for it in self.events('leader_changed') if it['to'] >= 0}) == 9, 'elections')
+        self.assertNotIn('unclean_election', self.server.ctl('events'))
+
+    def test_a_replica_that_was_behind_at_kill_9_is_an_unclean_leader(self):
+        killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
+        killed.ctl('topic', 'create', 'pair:1:2', '--config', 'min.insync.replicas=1')
+        first, second = json.loads(killed.ctl('topic', 'describe', 'pair', '-o', 'json'))[0]['partition_details'][0]['replicas']
+        killed.ctl('broker', 'stop', second)
+        killed.ctl('produce', 'pair', stdin='lost')
+        killed.kill()
+        shutil.rmtree(f'{self.folder}/broker-{first}')
+        self.serve()
+        until(lambda: 'unclean_election' in self.server.ctl('events'), 'the election')
+
+
+if __name__ == '__main__':
+    unittest.main()
