@@ -74,6 +74,14 @@ ui::ClusterContext& busyCluster(Fixture& f) {
     return cluster;
 }
 
+ui::ClusterContext& failingClient(Fixture& f) {
+    ui::ClusterContext& cluster = busyCluster(f);
+    f.session().add_topic("restricted", 3, 0);
+    settle(f);
+    ui::Health::of(cluster.bridge()).pollClients();
+    return cluster;
+}
+
 ui::ClusterContext& avroTopic(Fixture& f) {
     ui::ClusterContext& cluster = busyCluster(f);
     f.session().schemas.add_samples();
@@ -286,6 +294,8 @@ std::vector<Scene> homeScenes() {
         {"home-worst", home<degradedCluster>},
         {"home-powerless", home<clusterAfterPowerLoss>},
         {"home-applications", home<applications>},
+        {"home-client-failing", home<failingClient>},
+        {"clients-failing", [](Fixture& f) { failingClient(f).go(u"clients"_s); }},
         {"home-maintenance",
          [](Fixture& f) { busyCluster(f).bridge().submit(api::StartMaintenance{300'000}); }},
     };

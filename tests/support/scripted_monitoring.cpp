@@ -81,6 +81,26 @@ api::LogFilesResponse tiered_files(std::int64_t now_ms) {
     return result;
 }
 
+/// They exist while the cluster has the topic "restricted".
+std::vector<api::Client> unhealthy_clients(std::int64_t now_ms) {
+    const api::AccessRefused denial{.cause = api::RefusalCause::acl_missing,
+                                    .principal = "User:shop",
+                                    .api = "Produce",
+                                    .operation = api::Operation::write,
+                                    .resource = api::ResourcePattern{api::ResourceKind::topic, "restricted"}};
+    api::Client shop{{"shop", "librdkafka", "2.6.0", "SASL_SSL", "User:shop"}, {}, {1}, 1, now_ms, 20};
+    api::Client reports = shop, workers = shop;
+    shop.health = {.state = api::ClientState::failing,
+                   .cause = api::ClientCause::denied,
+                   .denial = denial,
+                   .since_ms = now_ms};
+    reports.name.id = "reports";
+    reports.health = {api::ClientState::degraded, api::ClientCause::lag_growing, 48'200, {}, "billing"};
+    reports.health.since_ms = now_ms;
+    workers.name.id = "__riparium_connect";
+    return {reports, shop, workers};
+}
+
 } // namespace
 
 api::ResponseBody ScriptedSession::watch(const api::Command& command) {
@@ -140,7 +160,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
                    : compacted_files(now_ms());
     if (!command.is<api::DescribeClients>()) return api::Done{};
     using enum api::ClientFinding::Kind;
-    return api::ClientsResponse{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
+    api::ClientsResponse result{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
                                   "b",
                                   {1, 2, 3},
                                   6,
@@ -158,6 +178,9 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
                                   0,
                                   390,
                                   {{no_acks_all, {}, 1}, {tiny_batches, {}, 332}}}}};
+    if (topics_.contains("restricted"))
+        std::ranges::copy(unhealthy_clients(now_ms()), std::back_inserter(result.clients));
+    return result;
 }
 
 } // namespace support

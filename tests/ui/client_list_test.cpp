@@ -63,11 +63,10 @@ private slots:
         list.setRows(brokers({{1, {client("a"), client("b"), client("c"), client("d"), client("e")}}}), "a");
         QCOMPARE(list.sizeHint().height(), height);
     }
-    void an_unnamed_client_is_distinct_from_this_window() {
+    void an_unnamed_client_is_listed_and_an_internal_one_is_not() {
         ui::ClientList list;
         list.setRows(brokers({{1, {client(""), {"riparium", "riparium", "0.1.0", 1, 10, 1, 0}}}}), "a");
-        QCOMPARE(list.accessibleDescription(),
-                 u"Riparium itself writes 1\u202frec/s, no client.id connected"_s);
+        QCOMPARE(list.accessibleDescription(), u"(no client.id) connected"_s);
     }
 };
 

@@ -1,10 +1,13 @@
 // End-to-end tests with the real engine: create and start a cluster, add a topic, then produce and read a
 // record. tests/interop covers external clients.
 
+#include "api/commands/security_commands.h"
+#include "api/commands/topic_commands.h"
 #include "app/sessions.h"
 #include "support/test_program.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/features/canvas/client_list.h"
 #include "ui/features/canvas/load_generator_chips.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"
@@ -123,6 +126,26 @@ private slots:
             if (box->buttonRole(button) == QDialogButtonBox::AcceptRole)
                 QTest::mouseClick(button, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!window.isVisible(), timeout_ms);
+    }
+    void a_denied_load_generator_shows_on_its_chip_its_client_and_the_banner() {
+        ui::PaneRegistry registry;
+        ui::addStandardPanes(registry);
+        ui::MainWindow window(app::engineSessions(), std::move(registry));
+        ui::ClusterContext* cluster = draw(window, u"denied"_s);
+        QVERIFY(cluster);
+        ui::SessionBridge& bridge = cluster->bridge();
+        bridge.submit(api::CreateTopic{.name = "orders", .partitions = 3});
+        QTRY_VERIFY_WITH_TIMEOUT(bridge.topics().contains({"orders"}), timeout_ms);
+        bridge.submit(api::StartLoadGenerators{
+            "shop", api::ProducerPlan{.topic = "orders", .delivery = api::Delivery::plain}});
+        bridge.submit(
+            api::AddAcls{{{{api::ResourceKind::topic, "orders"}, "User:*", "*", api::Operation::describe}}});
+        QTRY_VERIFY_WITH_TIMEOUT(shows(window, u"Client shop is failing"_s), timeout_ms);
+        QTRY_VERIFY(window.findChild<ui::LoadGeneratorChip*>()->accessibleName().endsWith(u"Denied"));
+        const auto listsDenial = [](const ui::ClientList* list) {
+            return list->accessibleDescription().contains(u"shop Denied");
+        };
+        QTRY_VERIFY(std::ranges::any_of(window.findChildren<ui::ClientList*>(), listsDenial));
     }
     void the_sample_consumer_lags_and_a_killed_producer_shows_on_the_canvas() {
         ui::PaneRegistry registry;

@@ -1,10 +1,14 @@
 // Dashboards, alarms, logs, clients, request capture and log segments, over a scripted session.
+#include "api/commands/topic_commands.h"
 #include "context.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/editors/hex_view.h"
 #include "ui/core/models/log_source.h"
+#include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
@@ -141,12 +145,48 @@ private slots:
         MonitoringFixture f(u"clients"_s);
         const auto namesUnreachableBroker = [&] {
             const QAbstractItemModel* model = f.find<ui::TableCard>("clients")->table().model();
-            return !model->match(model->index(0, 7), Qt::ToolTipRole, u"Unreachable brokers: 2"_s).isEmpty();
+            return !model->match(model->index(0, 8), Qt::ToolTipRole, u"Unreachable brokers: 2"_s).isEmpty();
         };
         QVERIFY(!namesUnreachableBroker());
         f.cluster.bridge().submit(api::CutAz{"b"});
         support::settle(f);
         QTRY_VERIFY(namesUnreachableBroker());
+    }
+
+    void a_failing_producer_is_explained_within_two_clicks_of_the_overview_and_recovers() {
+        MonitoringFixture f(u"home"_s);
+        auto* banner = f.find<ui::Banner>("failingClient");
+        QVERIFY(!banner->isVisible());
+        f.session().add_topic("restricted", 1, 0);
+        QTRY_VERIFY(banner->isVisible());
+        QCOMPARE(banner->message(),
+                 u"Client shop is failing: shop may not write to topic restricted: no ACL allows it"_s);
+        QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().verdict, api::Verdict::client_failing);
+        banner->findChild<QPushButton*>()->click();
+        support::settle(f);
+        QVERIFY(f.find<QLabel>("clientCause")->text().startsWith(u"Denied: shop may not write"));
+        f.press("showDenied");
+        QVERIFY(f.find<QWidget>("refusals")->isVisible());
+        f.cluster.bridge().submit(api::DeleteTopic{"restricted"});
+        f.cluster.go(u"home"_s);
+        QTRY_VERIFY(!banner->isVisible());
+    }
+
+    void clients_are_listed_worst_first_and_internal_ones_on_request() {
+        MonitoringFixture f(u"clients"_s);
+        f.session().add_topic("restricted", 1, 0);
+        const QAbstractItemModel* model = f.find<ui::TableCard>("clients")->table().model();
+        QTRY_COMPARE(model->rowCount(), 4);
+        QCOMPARE(model->index(0, 1).data().toString(), u"Denied"_s);
+        QCOMPARE(model->index(1, 1).data().toString(), u"Lagging"_s);
+        f.cluster.go(u"clients"_s, {u"reports"_s});
+        support::settle(f);
+        QVERIFY(f.find<QLabel>("clientCause")->text().contains(u"group billing"));
+        QVERIFY(f.find<QPushButton>("showGroup")->isVisible());
+        ui::InternalItems::instance().setShown(true);
+        const int withInternal = model->rowCount();
+        ui::InternalItems::instance().setShown(false);
+        QCOMPARE(withInternal, 5);
     }
 
     void log_segments_clears_the_previous_partition_at_once() {

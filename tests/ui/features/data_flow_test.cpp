@@ -67,6 +67,21 @@ ui::FlowView& playFlowScene(support::WindowFixture& f, std::string_view name) {
 class DataFlowTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_denied_producer_is_shown_although_it_has_no_traffic() {
+        ui::FlowInputs inputs = flowInputs({flowWrite("fine", "in")});
+        const api::AccessRefused denial{.cause = api::RefusalCause::acl_missing,
+                                        .operation = api::Operation::write,
+                                        .resource = api::ResourcePattern{api::ResourceKind::topic, "out"}};
+        inputs.clients = {{.name = {"shop"},
+                           .health = {.state = api::ClientState::failing,
+                                      .cause = api::ClientCause::denied,
+                                      .denial = denial}}};
+        const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
+        QCOMPARE(flowEdges(graph), u"fine>in 1, shop>out"_s);
+        QCOMPARE(graph.find(u"producer/shop"_s)->health, ui::FlowHealth::failed);
+        QVERIFY(graph.find(u"producer/shop"_s)->problem.contains(u"no ACL allows it"));
+        QCOMPARE(graph.find(u"producer/fine"_s)->health, ui::FlowHealth::ok);
+    }
     void internal_topics_and_the_record_browser_are_left_out() {
         auto inputs = flowInputs({flowWrite("shop", "in", 5), flowRead("tail", "in", 4),
                                   flowWrite("worker", "__configs"), flowWrite("old", "deleted"),

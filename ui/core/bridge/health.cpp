@@ -39,6 +39,7 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::partitionsChanged, this, soon);
     connect(&bridge_, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, soon);
+    connect(&bridge_, &SessionBridge::reset, this, [this] { polling_ = false; });
     auto* clientTimer = new QTimer(this);
     connect(clientTimer, &QTimer::timeout, this, &Health::pollClients);
     clientTimer->start(2s);

@@ -26,6 +26,8 @@ public:
     const api::Client* unhealthyClient(const std::string& id) const;
     /// Recomputes immediately instead of within 250 ms.
     void refresh();
+    /// Requests clients() now instead of within two seconds.
+    void pollClients();
 
 signals:
     /// A feature that keeps problems of its own also emits it.
@@ -35,7 +37,6 @@ signals:
 
 private:
     explicit Health(SessionBridge& bridge);
-    void pollClients();
     void setClients(std::vector<api::Client> clients);
 
     SessionBridge& bridge_;

@@ -1,6 +1,7 @@
 #include "ui/core/models/problem_text.h"
 
 #include "api/commands/fault_commands.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
@@ -326,7 +327,7 @@ ProblemText clientProblemText(const api::Problem& problem) {
 
 QString clientTitle(const std::string& id) {
     constexpr qsizetype maxLength = 100;
-    const QString name = id.empty() ? Problems::tr("(no client.id)") : qt(id);
+    const QString name = id.empty() ? Problems::tr("(no client.id)") : readableName(id);
     return name.size() > maxLength ? name.left(maxLength) + u'…' : name;
 }
 

@@ -235,7 +235,7 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     racklessControllers_->setContentsMargins(0, racklessControllers_->count() > 0 ? 10 : 0, 0, 0);
     if (isExternal_) hideEmptyColumns(rows);
     setReplicas(rows);
-    loadGenerators_->setRows(rows);
+    loadGenerators_->setRows(rows, health_);
     links_->setLinks(rows.links);
     links_->setVisible(!isExternal_ && rows.azs.size() > 1 && !rows.links.empty());
 }
@@ -282,7 +282,7 @@ void AzCanvas::setReplicas(const api::RowStore& rows) {
 // recorded, so replays do not show it.
 void AzCanvas::setClients(const api::RowStore& rows) {
     if (isExternal_) return; // Kafka has no API that lists the clients of a broker.
-    for (const auto& [name, made] : columns_) made->clients()->setRows(rows, name);
+    for (const auto& [name, made] : columns_) made->clients()->setRows(rows, name, health_);
 }
 
 void AzCanvas::placeLinks() {

@@ -59,6 +59,8 @@ public:
 
     /// Omits the editing buttons, for showing recorded state. Call it before setRows().
     void setReadOnly() { readOnly_ = true; }
+    /// Marks the clients and load generators that are unhealthy. `health` must outlive the canvas.
+    void setHealth(const Health& health) { health_ = &health; }
     /// `nowMs` is used to compute how long an AZ has been cut off.
     void setRows(const api::RowStore& rows, qint64 nowMs);
     /// Disables the add-broker buttons with this tooltip, or enables them if it is empty.
@@ -93,6 +95,7 @@ private:
     void placeLinks();
     void fitButtons();
 
+    const Health* health_ = nullptr;
     bool readOnly_ = false;
     bool isExternal_ = false;
     QHBoxLayout* columnsLayout_ = nullptr;

@@ -1,8 +1,11 @@
 #include "ui/features/canvas/client_list.h"
 
 #include "api/analysis/reach.h"
-#include "ui/core/style/colors.h"
+#include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
+#include "ui/core/style/state_labels.h"
 #include "ui/core/style/tabular.h"
 #include "ui/core/style/theme.h"
 
@@ -32,10 +35,6 @@ bool isBusy(const api::ClientTraffic& client) {
     return client.bytes_in_rate + client.bytes_out_rate > 0;
 }
 
-bool isThisWindow(const api::ClientTraffic& client) {
-    return client.software == "riparium";
-}
-
 } // namespace
 
 ClientList::ClientList(QWidget* parent) : QWidget(parent) {
@@ -43,7 +42,7 @@ ClientList::ClientList(QWidget* parent) : QWidget(parent) {
     hide();
 }
 
-void ClientList::setRows(const api::RowStore& rows, const std::string& az) {
+void ClientList::setRows(const api::RowStore& rows, const std::string& az, const Health* health) {
     std::map<std::pair<std::string, std::string>, api::ClientTraffic> clients;
     // A broker that is cut off keeps its sockets open, so a connection does not show that requests arrive.
     const api::Reach reach(rows);
@@ -51,7 +50,8 @@ void ClientList::setRows(const api::RowStore& rows, const std::string& az) {
     for (const auto& [key, broker] : rows.brokers) {
         if (broker.az != az) continue;
         for (const api::ClientTraffic& use : broker.clients) {
-            if (isThisWindow(use) && !isBusy(use)) continue; // It only fetches metadata occasionally.
+            if (isClientHidden(use.client_id) && !(health && health->unhealthyClient(use.client_id)))
+                continue;
             api::ClientTraffic& sum = clients[{use.client_id, use.software}];
             const api::ClientTraffic before = sum;
             if (reach.is_reachable(broker.id)) reachable.insert(&sum);
@@ -68,7 +68,10 @@ void ClientList::setRows(const api::RowStore& rows, const std::string& az) {
     std::ranges::stable_partition(order, [](const auto* client) { return isBusy(*client); });
     std::vector<Line> lines;
     for (const api::ClientTraffic* client : order)
-        lines.push_back(describe(*client, reachable.contains(client)));
+        lines.push_back(describe(*client, reachable.contains(client), health));
+    std::ranges::stable_sort(lines, std::greater(), [](const Line& line) {
+        return std::pair(line.problem == &style::colors().bad, line.problem != nullptr);
+    });
     if (lines == lines_) return;
     const bool other = std::min(lines.size(), max_lines + 1) != std::min(lines_.size(), max_lines + 1);
     lines_ = std::move(lines);
@@ -81,11 +84,10 @@ void ClientList::setRows(const api::RowStore& rows, const std::string& az) {
     update();
 }
 
-ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool reachable) {
+ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool reachable,
+                                      const Health* health) {
     Line line;
-    line.name = isThisWindow(client)       ? tr("Riparium itself")
-                : client.client_id.empty() ? tr("no client.id")
-                                           : QString::fromStdString(client.client_id);
+    line.name = clientTitle(client.client_id);
     const QString records = format::recordRate(client.records_in_rate);
     const QString bytes = format::byteRate(client.bytes_out_rate);
     const QString in = tr("writes %1").arg(records);
@@ -99,9 +101,13 @@ ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool rea
         detail << QString::fromStdString(client.software + ' ' + client.software_version);
     detail << tr("%n connection(s)", nullptr, client.connections);
     if (!reachable) {
-        line.unreachable = true;
+        line.problem = &style::colors().bad;
         line.use = line.brief = tr("no response");
         detail << tr("Its brokers in this AZ are unreachable, so its requests time out.");
+    } else if (const api::Client* unhealthy = health ? health->unhealthyClient(client.client_id) : nullptr) {
+        line.problem = &stateColors(unhealthy->health.state);
+        line.use = line.brief = textOf(unhealthy->health).label;
+        detail << textOf(unhealthy->health).cause;
     }
     if (reachable && writes) detail << in + u", "_s + format::byteRate(client.bytes_in_rate);
     if (reachable && reads) detail << out;
@@ -137,14 +143,14 @@ void ClientList::paintEvent(QPaintEvent*) {
     const std::size_t shown = std::min(lines_.size(), max_lines);
     for (std::size_t i = 0; i < shown; ++i) {
         const QRectF line = place(i);
-        painter.setPen(QPen(c.line, 1));
+        const auto& [name, use, brief, detail, problem] = lines_[i];
+        painter.setPen(QPen(problem ? problem->shape : c.line, 1));
         painter.setBrush(c.surface);
         painter.drawRoundedRect(line.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
         const QRectF text = line.adjusted(inset, 0, -inset, 0);
-        const auto& [name, use, brief, detail, unreachable] = lines_[i];
         const qreal wanted = metrics.horizontalAdvance(name) + inset;
         const QString& usageText = wanted + style::tabularWidth(metrics, use) <= text.width() ? use : brief;
-        painter.setPen(unreachable ? c.bad.text : c.textMuted);
+        painter.setPen(problem ? problem->text : c.textMuted);
         style::drawTabular(painter, text, Qt::AlignRight | Qt::AlignVCenter, usageText);
         const qreal left = text.width() - style::tabularWidth(metrics, usageText) - inset;
         painter.setPen(c.text);

@@ -1,5 +1,7 @@
 #include "ui/features/canvas/load_generator_chips.h"
 
+#include "ui/core/bridge/health.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/tabular.h"
@@ -35,11 +37,19 @@ QString rateOrLagText(const api::RowStore& rows, const api::LoadGeneratorRow& ro
 
 LoadGeneratorChip::LoadGeneratorChip(QWidget* parent) : NodeCard(parent) {}
 
-void LoadGeneratorChip::setRow(const api::RowStore& rows, const api::LoadGeneratorRow& row) {
+void LoadGeneratorChip::setRow(const api::RowStore& rows, const api::LoadGeneratorRow& row,
+                               const Health* health) {
     name_ = qt(row.name);
     statusText_ = rateOrLagText(rows, row);
-    state_ = row.state;
-    isStuck_ = api::is_stuck(rows, row);
+    const bool isStuck = api::is_stuck(rows, row);
+    colors_ = isStuck ? &style::colors().bad : &stateColors(row.state);
+    // A generator that the user has paused or ended keeps that state.
+    const bool isActive = row.state <= api::LoadGeneratorState::running;
+    const api::Client* client = health && isActive ? health->unhealthyClient(row.name) : nullptr;
+    if (client && (!isStuck || client->health.state == api::ClientState::failing)) {
+        colors_ = &stateColors(client->health.state);
+        if (client->health.group.empty()) statusText_ = textOf(client->health).label;
+    }
     setAccessibleName(tr("Load generator %1, %2").arg(name_, statusText_));
     QStringList words{name_};
     if (const auto* writes = std::get_if<api::ProducerPlan>(&row.plan)) {
@@ -50,7 +60,10 @@ void LoadGeneratorChip::setRow(const api::RowStore& rows, const api::LoadGenerat
         words << tr("reads for group %1, %2").arg(qt(reads.group), format::recordRate(row.rate));
         if (row.missing > 0) words << tr("%1 records are missing").arg(format::number(row.missing));
     }
-    if (isStuck_) words << tr("gets no response");
+    if (client)
+        words << textOf(client->health).cause;
+    else if (isStuck)
+        words << tr("gets no response");
     if (!row.errors.empty()) words << qt(row.errors.front().what);
     setToolTip(words.join(u'\n'));
     setAccessibleDescription(words.mid(1).join(u", "_s));
@@ -68,11 +81,11 @@ QSize LoadGeneratorChip::sizeHint() const {
 
 void LoadGeneratorChip::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
-    const style::StateColors& state = isStuck_ ? c.bad : stateColors(state_);
-    const bool isBad = &state == &c.bad;
+    const style::StateColors& state = *colors_;
+    const bool hasProblem = colors_ == &c.bad || colors_ == &c.warning;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    drawCard(painter, rect(), {}, isBad ? c.bad.shape : QColor());
+    drawCard(painter, rect(), {}, hasProblem ? state.shape : QColor());
     constexpr qreal dot = 7, side = 10;
     const QRectF inside = QRectF(rect()).adjusted(side, 0, -side, 0);
     painter.setPen(Qt::NoPen);
@@ -80,7 +93,7 @@ void LoadGeneratorChip::paintEvent(QPaintEvent*) {
     painter.drawEllipse(QPointF(inside.left() + dot / 2, inside.center().y()), dot / 2, dot / 2);
     const QFontMetricsF metrics(style::font(style::Text::body));
     painter.setFont(style::font(style::Text::body));
-    painter.setPen(isBad ? c.bad.text : c.textMuted);
+    painter.setPen(hasProblem ? state.text : c.textMuted);
     style::drawTabular(painter, inside, Qt::AlignRight | Qt::AlignVCenter, statusText_);
     QRectF rest = inside.adjusted(dot + 7, 0, -style::tabularWidth(metrics, statusText_) - 10, 0);
     painter.setPen(c.text);
@@ -102,7 +115,7 @@ LoadGeneratorChips::LoadGeneratorChips(QWidget* parent) : QWidget(parent) {
     hide();
 }
 
-void LoadGeneratorChips::setRows(const api::RowStore& rows) {
+void LoadGeneratorChips::setRows(const api::RowStore& rows, const Health* health) {
     std::map<std::int32_t, LoadGeneratorChip*> kept;
     for (const auto& [key, row] : rows.load_generators) {
         if (kept.size() == max_chips) break;
@@ -117,7 +130,7 @@ void LoadGeneratorChips::setRows(const api::RowStore& rows) {
                     [this, id = key.id](const QPoint& at) { emit menuRequested(id, at); });
             connect(chip, &NodeCard::activated, this, [this, id = key.id] { emit activated(id); });
         }
-        chip->setRow(rows, row);
+        chip->setRow(rows, row, health);
     }
     for (const auto& [id, gone] : chips_) {
         gone->hide();

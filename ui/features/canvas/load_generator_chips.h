@@ -3,6 +3,7 @@
 // and has a context menu. Hidden if there are none. UI thread.
 
 #include "api/analysis/progress.h"
+#include "ui/core/style/colors.h"
 #include "ui/features/canvas/node_card.h"
 
 #include <map>
@@ -11,12 +12,15 @@ class QToolButton;
 
 namespace ui {
 
+class Health;
+
 class LoadGeneratorChip : public NodeCard {
     Q_OBJECT
 public:
     explicit LoadGeneratorChip(QWidget* parent = nullptr);
 
-    void setRow(const api::RowStore& rows, const api::LoadGeneratorRow& row);
+    /// `health` may be null.
+    void setRow(const api::RowStore& rows, const api::LoadGeneratorRow& row, const Health* health);
     /// Advances the sparkline. Call it once per second.
     void advance(const api::LoadGeneratorRow& now);
     QSize sizeHint() const override;
@@ -27,8 +31,7 @@ protected:
 
 private:
     QString name_, statusText_;
-    api::LoadGeneratorState state_ = api::LoadGeneratorState::starting;
-    bool isStuck_ = false;
+    const style::StateColors* colors_ = &style::colors().neutral;
     Sparkline rates_;
 };
 
@@ -39,7 +42,7 @@ public:
 
     explicit LoadGeneratorChips(QWidget* parent = nullptr);
 
-    void setRows(const api::RowStore& rows);
+    void setRows(const api::RowStore& rows, const Health* health);
     void advance(const api::RowStore& rows);
 
 signals:

@@ -2,10 +2,12 @@
 
 #include "base/topics/service_topics.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 
 #include <QHash>
 #include <algorithm>
+#include <ranges>
 
 namespace ui {
 
@@ -34,7 +36,8 @@ FlowNode clientNode(const api::TopicTraffic& traffic) {
             .name = id.isEmpty() ? DataFlow::tr("(no client ID)") : id,
             .status = joinFacts({traffic.produced ? acks : DataFlow::tr("no group"),
                                  qt(traffic.software + ' ' + traffic.version).trimmed()}),
-            .page = u"clients"_s};
+            .page = u"clients"_s,
+            .path = {id}};
 }
 
 FlowNode groupNode(const QString& id, const FlowGroup& group) {
@@ -60,6 +63,8 @@ public:
         for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
         if (inputs_.traffic)
             for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
+        for (const api::Client& client : inputs_.clients | std::views::reverse)
+            if (client.health.state > api::ClientState::healthy) addHealth(client);
         for (const auto& [key, rate] : progress_) {
             FlowEdge& edge = graph_.edges[key];
             const double fetched = std::exchange(edge.recordsRate, rate).value_or(0);
@@ -218,6 +223,43 @@ private:
         node.status = edge.lastError;
         node.problem =
             DataFlow::tr("Requests for the topic %1 failed with %2.").arg(qt(traffic.topic), edge.lastError);
+    }
+
+    /// Returns the node that stands for the client. One that was denied has no traffic, so it is added.
+    QString nodeOf(const api::Client& client) {
+        const api::ClientHealth& health = client.health;
+        const QString id = qt(client.name.id);
+        if (const QString stage = stageOf(id); !stage.isEmpty()) return stage;
+        if (!health.group.empty()) return groupNodes_.value(qt(health.group));
+        if (graph_.find(u"producer/"_s + id)) return u"producer/"_s + id;
+        if (graph_.find(u"consumer/"_s + id)) return u"consumer/"_s + id;
+        if (client.groups.size() == 1 && groupNodes_.contains(qt(client.groups.front())))
+            return groupNodes_.value(qt(client.groups.front()));
+        const auto resource = health.denial ? health.denial->resource : std::nullopt;
+        const bool reads =
+            !client.groups.empty() || (resource && health.denial->operation == api::Operation::read);
+        const QString node =
+            addNode(clientNode({client.name.id, {}, !reads, client.name.software, client.name.version}));
+        if (!reads && !(resource && health.denial->operation == api::Operation::write))
+            graph_.nodes[node].caption = DataFlow::tr("Client");
+        const QString topic =
+            qt(resource && resource->kind == api::ResourceKind::topic ? resource->name : health.topic);
+        if (hasTopic(topic)) topicEdge(node, topic, !reads).health = FlowHealth::failed;
+        return node;
+    }
+
+    void addHealth(const api::Client& client) {
+        const auto found = graph_.nodes.find(nodeOf(client));
+        const FlowHealth health =
+            client.health.state == api::ClientState::failing ? FlowHealth::failed : FlowHealth::warning;
+        if (found == graph_.nodes.end() || found->second.health > health) return;
+        FlowNode& node = found->second;
+        if (node.health == health && node.kind != FlowKind::client && node.kind != FlowKind::group)
+            return; // A connector or a pipeline knows its own cause best.
+        const ClientHealthText text = textOf(client.health);
+        node.health = health;
+        if (client.health.group.empty()) node.status = text.label;
+        node.problem = u"%1: %2. %3"_s.arg(text.label, text.cause, text.remedy);
     }
 
     const FlowInputs& inputs_;

@@ -2,6 +2,7 @@
 // Builds the data flow graph from what is known about a cluster. Pure; any thread. Rationale: decision 0093.
 
 #include "api/commands/traffic_commands.h"
+#include "api/commands/wire_commands.h"
 #include "api/rows/rows.h"
 #include "ui/features/dataflow/flow_stages.h"
 
@@ -29,6 +30,7 @@ struct FlowInputs {
     /// Unset for an external cluster, whose brokers do not report it.
     std::optional<std::vector<api::TopicTraffic>> traffic;
     std::vector<FlowStage> stages;
+    std::vector<api::Client> clients; ///< The least healthy first.
 };
 
 /// Omits internal topics, clients and groups that use no other topic, what the window itself reads, and the

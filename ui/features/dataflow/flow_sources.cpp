@@ -2,6 +2,7 @@
 
 #include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 
@@ -97,7 +98,7 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
 
 FlowInputs FlowSources::inputs() {
     if (!cluster_.isRunning()) return {};
-    FlowInputs all{.groups = groups()};
+    FlowInputs all{.groups = groups(), .clients = Health::of(cluster_.bridge()).clients()};
     for (const FlowContributor* contributor : contributors_) contributor->addTo(all);
     for (const auto& [key, row] : cluster_.bridge().topics()) all.topics.push_back(row);
     if (!cluster_.isExternal()) all.traffic = traffic_.traffic;

@@ -89,7 +89,8 @@ style::Tone stateTone(api::ClusterState state) {
 
 style::Tone toneOf(api::Verdict verdict) {
     if (verdict == api::Verdict::healthy) return style::Tone::ok;
-    return verdict < api::Verdict::no_controller ? style::Tone::warning : style::Tone::bad;
+    if (verdict == api::Verdict::maintenance) return style::Tone::normal;
+    return verdict < api::Verdict::client_failing ? style::Tone::warning : style::Tone::bad;
 }
 
 /// Rounds a forecast to one or two digits of its largest unit, since it is only an estimate.
@@ -147,6 +148,30 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
 QString capitalised(QString word) {
     if (!word.isEmpty()) word[0] = word[0].toUpper();
     return word;
+}
+
+/// Names the first failing client and the cause. Once dismissed, it stays hidden until the cause changes.
+Banner* makeFailingClientBanner(ClusterContext& cluster, QWidget* parent) {
+    auto* banner = new Banner(parent);
+    banner->setObjectName(u"failingClient"_s);
+    Health& health = Health::of(cluster.bridge());
+    const auto first = [&health]() -> const api::Problem* {
+        const bool fails = !health.problems().empty() && health.problems().front().client &&
+                           health.problems().front().severity == api::Severity::bad;
+        return fails ? &health.problems().front() : nullptr;
+    };
+    auto refresh = [banner, first, &cluster, shown = QString()]() mutable {
+        const QString message = first() ? textOf(*first(), cluster.bridge().rows(), 0).title : QString();
+        if (std::exchange(shown, message) == message) return;
+        if (message.isEmpty()) return banner->hide();
+        banner->showMessage(Banner::Kind::bad, message, HomePage::tr("Show client"));
+    };
+    refresh();
+    QObject::connect(&health, &Health::changed, banner, refresh);
+    QObject::connect(banner, &Banner::triggered, banner, [first, &cluster] {
+        if (first()) cluster.go(u"clients"_s, {qt(first()->client->name.id)});
+    });
+    return banner;
 }
 
 } // namespace
@@ -207,6 +232,7 @@ void HomePage::build() {
           tr("Produce"), tr("Consume"), tr("Storage")})
         statStrip_->add(caption);
     canvas_ = new AzCanvas(this);
+    canvas_->setHealth(Health::of(cluster_.bridge()));
     connect(canvas_, &AzCanvas::nodeMenu, this, &HomePage::showNodeMenu);
     connect(canvas_, &AzCanvas::azMenu, this, &HomePage::showAzMenu);
     connect(canvas_, &AzCanvas::addBrokerRequested, this,
@@ -232,6 +258,7 @@ void HomePage::build() {
     if (!cluster_.isExternal()) column->addWidget(makeCostCard(cluster_, content));
     QVBoxLayout* page = beginColumn(this);
     if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
+    page->addWidget(makeFailingClientBanner(cluster_, this));
     page->addWidget(statStrip_);
     page->addWidget(makeDefaultPortLabel(cluster_, this));
     page->addWidget(makeScrollArea(content, this), 1);
@@ -333,6 +360,7 @@ void HomePage::refreshTotals() {
     const Totals t = totalsOf(bridge);
     const Health& judged = Health::of(cluster_.bridge());
     const api::Summary& summary = judged.summary();
+    const bool isPlanned = summary.verdict == api::Verdict::maintenance;
     const bool hasOfflineBrokers =
         now == api::ClusterState::running && summary.brokers_online < summary.brokers;
     const auto in = format::byteRateParts(t.in);
@@ -347,10 +375,10 @@ void HomePage::refreshTotals() {
         statStrip_->set(health, capitalised(displayName(bridge.cluster())), {}, stateTone(now));
     const std::int64_t missing = summary.partitions.count(api::PartitionState::under_replicated);
     statStrip_->set(underReplicated, format::number(missing), {},
-                    missing > 0 ? style::Tone::warning : style::Tone::normal,
+                    missing > 0 && !isPlanned ? style::Tone::warning : style::Tone::normal,
                     tr("Partitions that have out-of-sync replicas or are offline"));
     statStrip_->set(brokers, format::number(summary.brokers_online), tr("of %1").arg(summary.brokers),
-                    hasOfflineBrokers ? style::Tone::warning : style::Tone::normal);
+                    hasOfflineBrokers && !isPlanned ? style::Tone::warning : style::Tone::normal);
     statStrip_->set(produce, in.number, in.unit);
     statStrip_->set(consume, out.number, out.unit);
     showContentTotals(*statStrip_, t);

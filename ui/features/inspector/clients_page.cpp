@@ -1,13 +1,10 @@
 #include "ui/features/inspector/clients_page.h"
 
+#include "ui/core/bridge/health.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/reasons.h"
-#include "ui/core/style/format.h"
-#include "ui/core/widgets/filter_bar.h"
-
-#include <QDateTime>
-#include <QLabel>
-#include <QLineEdit>
+#include "ui/core/models/problem_text.h"
+#include "ui/core/style/state_labels.h"
 
 namespace ui {
 
@@ -61,21 +58,41 @@ LineCell connectedBrokersCell(const api::Client& client, const api::Reach& reach
         true};
 }
 
-QString idOf(const api::Client& client) {
-    return client.name.id.empty() ? ClientsPage::tr("(no client.id)") : qt(client.name.id);
+QString clientKey(const api::ClientName& name) {
+    return qt(name.id + '\n' + name.software + name.version + name.listener + name.principal);
+}
+
+Line clientLine(const api::Client& it, const api::Reach& reach) {
+    const QString none(format::none);
+    const auto findings = static_cast<int>(it.findings.size());
+    const ClientHealthText text = textOf(it.health);
+    const int rank = static_cast<int>(api::ClientState::failing) - static_cast<int>(it.health.state);
+    LineCell health = pillCell(text.label, stateColors(it.health.state), text.cause);
+    health.order = rank;
+    return {
+        clientKey(it.name),
+        {{clientTitle(it.name.id), QString::number(rank) + clientTitle(it.name.id), qt(it.name.id).left(500)},
+         health,
+         {findings > 0 ? QString::number(findings) : none, findings},
+         {it.name.software.empty() ? none : qt(it.name.software + ' ' + it.name.version)},
+         {format::number(qRound64(it.request_rate)), it.request_rate},
+         {format::byteRate(it.bytes_in_rate), it.bytes_in_rate},
+         {format::byteRate(it.bytes_out_rate), it.bytes_out_rate},
+         {it.throttle_ms > 0 ? format::durationMs(it.throttle_ms) : none, it.throttle_ms},
+         connectedBrokersCell(it, reach),
+         {it.rack.empty() ? none : qt(it.rack), {}, u"client.rack"_s},
+         {qt(it.name.listener)},
+         {qt(it.name.principal)}}};
 }
 
 } // namespace
 
 ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
-    filter_ = new FilterEdit(tr("Filter clients"), this);
-    inspectButton_ = makeButton(tr("Capture requests"), "inspectClient", this, [this] {
-        if (clients_.contains(list_->key()))
-            cluster_.go(u"wire"_s, {u"client"_s, qt(clients_.at(list_->key()).name.id)});
-    });
-    QVBoxLayout* column = beginPage(this, tr("Clients"), {filter_}, {inspectButton_});
+    QVBoxLayout* column = beginPage(this, tr("Clients"), {}, {});
+    column->addLayout(filterBar(filter_ = new FilterEdit(tr("Filter clients"), this), {}, {}));
     column->addWidget(list_ = new TableCard(u"clients"_s, tr("Clients"),
                                             {{tr("Client")},
+                                             {tr("Health")},
                                              {tr("Findings"), true},
                                              {tr("Library")},
                                              {tr("Requests/s"), true},
@@ -88,79 +105,84 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
                                              {tr("Principal")}},
                                             this),
                       1);
-    column->addWidget(findings_ = new Card(tr("Findings"), this));
-    findings_->body()->addWidget(adviceLabel_ = new QLabel(findings_));
-    adviceLabel_->setWordWrap(true);
-    adviceLabel_->setTextFormat(Qt::RichText);
-    adviceLabel_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    list_->setFilter(filter_);
+    column->addWidget(detail_ = new DetailPane(this));
+    const auto capture = [this] { cluster_.go(u"wire"_s, {u"client"_s, qt(selected_.name.id)}); };
+    deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this,
+                               [this] { cluster_.go(u"security"_s, {u"refusals"_s}); });
+    groupButton_ = makeButton(tr("Show group"), "showGroup", this,
+                              [this] { cluster_.go(u"group"_s, {qt(selected_.health.group)}); });
+    detail_->addActions(
+        {deniedButton_, groupButton_, makeButton(tr("Capture requests"), "inspectClient", this, capture)});
+    detail_->body()->addWidget(cause_ = makeNote({}, detail_, style::Text::strong, style::Tone::normal));
+    detail_->body()->addWidget(advice_ = makeNote({}, detail_));
+    cause_->setObjectName(u"clientCause"_s);
+    for (QLabel* label : {cause_, advice_}) label->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    auto* poller = new Poller(cluster, *this, [] { return api::DescribeClients{}; });
-    connect(poller, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
-        clients_.clear();
-        if (const auto* result = response.get_if<api::ClientsResponse>())
-            for (const api::Client& it : result->clients)
-                clients_[qt(it.name.id + '\n' + it.name.software + it.name.version + it.name.listener +
-                            it.name.principal)] = it;
-        refresh();
-    });
-    connect(poller, &Poller::reset, this, [this] {
-        clients_.clear();
-        refresh();
-    });
-    connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
-    connect(list_, &TableCard::selectionChanged, this, &ClientsPage::showAdvice);
-    connect(&list_->table(), &DataTable::rowActivated, inspectButton_, &QPushButton::click);
-    connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"cluster.connect"_s); });
+    const auto refreshIfVisible = [this] {
+        if (isVisible()) refresh();
+    };
+    connect(&Health::of(cluster.bridge()), &Health::clientsChanged, this, refreshIfVisible);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, refreshIfVisible);
+    connect(&InternalItems::instance(), &InternalItems::changed, this, refreshIfVisible);
+    connect(list_, &TableCard::selectionChanged, this, &ClientsPage::showDetail);
+    list_->onActivated([capture](const QString&) { capture(); });
+}
+
+void ClientsPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
     refresh();
+    Health::of(cluster_.bridge()).pollClients();
+}
+
+void ClientsPage::open(const QStringList& path) {
+    if (path.isEmpty()) return;
+    filter_->clear();
+    refresh();
+    for (const api::Client& client : Health::of(cluster_.bridge()).clients())
+        if (qt(client.name.id) == path.front()) return list_->select(clientKey(client.name));
 }
 
 void ClientsPage::refresh() {
-    const QString none(format::none);
+    clients_.clear();
+    for (const api::Client& it : Health::of(cluster_.bridge()).clients())
+        if (cluster_.isRunning() &&
+            (it.health.state > api::ClientState::healthy || !isClientHidden(it.name.id)))
+            clients_[clientKey(it.name)] = it;
     std::vector<Line> lines;
-    for (const auto& [key, it] : clients_) {
-        const auto findings = static_cast<int>(it.findings.size());
-        const LineCell where = connectedBrokersCell(it, cluster_.bridge().reach());
-        lines.push_back({key,
-                         {{idOf(it)},
-                          {findings > 0 ? QString::number(findings) : none, findings, {}, findings > 0},
-                          {it.name.software.empty() ? none : qt(it.name.software + ' ' + it.name.version)},
-                          {format::number(qRound64(it.request_rate)), it.request_rate},
-                          {format::byteRate(it.bytes_in_rate), it.bytes_in_rate},
-                          {format::byteRate(it.bytes_out_rate), it.bytes_out_rate},
-                          {it.throttle_ms > 0 ? format::durationMs(it.throttle_ms) : none,
-                           it.throttle_ms,
-                           {},
-                           it.throttle_ms > 0},
-                          where,
-                          {it.rack.empty() ? none : qt(it.rack), {}, u"client.rack"_s},
-                          {qt(it.name.listener)},
-                          {qt(it.name.principal)}}});
-    }
+    for (const auto& [key, it] : clients_) lines.push_back(clientLine(it, cluster_.bridge().reach()));
     list_->set(std::move(lines));
-    if (!clients_.empty())
-        list_->empty().set(u"search"_s, tr("No client matches"), {}, {});
-    else if (cluster_.isRunning())
-        list_->empty().set(u"plug"_s, tr("No clients"),
-                           tr("Clients are listed while connected and for five minutes afterwards."),
-                           tr("Client configuration…"));
-    else
-        list_->empty().set(u"plug"_s, tr("No clients"), consumeDisabledReason(cluster_), {});
-    showAdvice();
+    list_->ensureSelection();
+    if (!showUnavailable(list_->empty(), cluster_, u"plug"_s, tr("No clients"),
+                         consumeDisabledReason(cluster_)))
+        list_->empty().offer(u"plug"_s, tr("No clients"),
+                             tr("Clients are listed while connected and for five minutes afterwards."),
+                             tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
+    showDetail();
 }
 
-void ClientsPage::showAdvice() {
-    const QString chosen = list_->key();
-    enableUnless(inspectButton_, chosen.isEmpty() ? tr("Select a client first.") : QString());
-    QStringList all;
-    for (const auto& [key, client] : clients_)
-        for (const api::ClientFinding& finding : client.findings)
-            if (chosen.isEmpty() || key == chosen)
-                all << u"<b>%1</b>: %2"_s.arg(idOf(client).left(60).toHtmlEscaped(),
-                                              findingAdviceText(finding).toHtmlEscaped());
-    constexpr int maxFindings = 6;
-    findings_->setVisible(!clients_.empty());
-    findings_->setSubtitle(all.size() > maxFindings ? tr("select a client to see the others") : QString());
-    adviceLabel_->setText(all.isEmpty() ? tr("No findings.") : all.mid(0, maxFindings).join(u"<br>"_s));
+void ClientsPage::showDetail() {
+    const auto found = clients_.find(list_->key());
+    detail_->setVisible(found != clients_.end());
+    if (found == clients_.end()) return;
+    selected_ = found->second;
+    const api::ClientHealth& health = selected_.health;
+    const ClientHealthText text = textOf(health);
+    const bool isUnhealthy = health.state > api::ClientState::healthy;
+    detail_->setHeading(clientTitle(selected_.name.id),
+                        isUnhealthy ? tr("since %1").arg(format::absoluteTime(health.since_ms)) : QString());
+    detail_->setStatus(!isUnhealthy                                ? text.label
+                       : health.state == api::ClientState::failing ? tr("Failing")
+                                                                   : tr("Degraded"),
+                       stateColors(health.state));
+    deniedButton_->setVisible(health.denial.has_value());
+    groupButton_->setVisible(!health.group.empty());
+    setOptionalText(cause_, isUnhealthy ? u"%1: %2"_s.arg(text.label, text.cause) : QString());
+    QStringList advice;
+    if (isUnhealthy) advice << text.remedy;
+    for (const api::ClientFinding& finding : selected_.findings) advice << findingAdviceText(finding);
+    advice_->setText(advice.isEmpty() ? tr("No errors, and no findings about its configuration.")
+                                      : advice.join(u'\n'));
 }
 
 } // namespace ui

@@ -1,14 +1,9 @@
-// The Clients page: connected clients and advice on their configuration. UI thread.
+// The Clients page: each client's health with its cause, and advice on its configuration. UI thread.
 #pragma once
 
 #include "api/commands/wire_commands.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/core/panes/poller.h"
-#include "ui/core/widgets/table_card.h"
-
-class QLabel;
-class QLineEdit;
 
 namespace ui {
 
@@ -16,18 +11,25 @@ class ClientsPage : public Page {
     Q_OBJECT
 public:
     explicit ClientsPage(ClusterContext& cluster, QWidget* parent = nullptr);
+    /// {CLIENT_ID} selects the least healthy client with that ID.
+    void open(const QStringList& path) override;
+    QStringList crumbs(const QStringList&) const override { return {}; }
+
+protected:
+    void showEvent(QShowEvent* event) override;
 
 private:
     void refresh();
-    void showAdvice();
+    void showDetail();
 
     ClusterContext& cluster_;
-    std::map<QString, api::Client> clients_;
-    QLineEdit* filter_;
-    QPushButton* inspectButton_;
+    std::map<QString, api::Client> clients_; ///< The listed ones, by the key of their line.
+    api::Client selected_;
+    FilterEdit* filter_;
     TableCard* list_;
-    Card* findings_;
-    QLabel* adviceLabel_;
+    DetailPane* detail_;
+    QLabel *cause_, *advice_;
+    QPushButton *deniedButton_, *groupButton_;
 };
 
 } // namespace ui
