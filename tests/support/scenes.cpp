@@ -307,6 +307,13 @@ std::vector<Scene> topicScenes() {
         {"topics-empty", [](Fixture& f) { empty(f).go(u"topics"_s); }},
         {"topics-stopped", [](Fixture& f) { stopped(f).go(u"topics"_s); }},
         {"topic-records", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s}); }},
+        {"topic-analysis-empty",
+         [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"analysis"_s}); }},
+        {"topic-analysis",
+         [](Fixture& f) {
+             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"analysis"_s});
+             f.find<QPushButton>("analyze")->click();
+         }},
         {"topic-avro", [](Fixture& f) { avroTopic(f); }},
         {"topic-avro-produce", produceWithSchema},
         {"topic-fields",

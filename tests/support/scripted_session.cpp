@@ -1,5 +1,6 @@
 #include "support/scripted_session.h"
 
+#include "api/analysis/topic_analyzer.h"
 #include "api/commands/monitoring_commands.h"
 #include "api/commands/schema_conversions.h"
 #include "api/commands/topic_commands.h"
@@ -18,6 +19,20 @@ std::vector<base::Byte> bytes_of(const std::string& text) {
     out.reserve(text.size());
     for (const char c : text) out.push_back(static_cast<base::Byte>(c));
     return out;
+}
+
+/// Analyzes up to 20,000 records, of which one customer has far more than the others.
+api::AnalysisResponse sample_analysis(const api::TopicRow& topic) {
+    api::TopicAnalyzer analyzer;
+    const std::string text(2000, 'x');
+    for (std::int64_t i = 0; i < std::min<std::int64_t>(topic.records, 20'000); ++i) {
+        const std::int64_t customer = 1000 / (1 + i * 7919 % 1000) + i % 3 * (i % 50);
+        const base::Bytes value = base::as_bytes(text).first(i % 97 == 0 ? 900 : 120 + i % 200);
+        analyzer.add(static_cast<std::int32_t>(customer % topic.partitions),
+                     base::as_bytes("customer-" + std::to_string(customer)),
+                     i % 41 == 0 ? std::nullopt : std::optional(value));
+    }
+    return {.statistics = analyzer.statistics(), .finished = true};
 }
 
 bool is_wanted(const api::Record& record, const api::ScanRecords& scan) {
@@ -155,6 +170,8 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
     } else if (const auto* when = command.get_if<api::CountByTime>()) {
         feed_.respond(request_id, sample_time_histogram(*when));
         return;
+    } else if (const auto* analyze = command.get_if<api::AnalyzeTopic>()) {
+        return feed_.respond(request_id, sample_analysis(topics_[analyze->topic]));
     } else if (const auto* scan_request = command.get_if<api::ScanRecords>()) {
         scan(request_id, *scan_request);
         return;

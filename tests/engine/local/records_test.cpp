@@ -75,6 +75,50 @@ private slots:
         scan.key = record("orders", "same", "").key;
         QCOMPARE(read(watch, scan).size(), std::size_t{18}); // Exact matches only, from three partitions.
     }
+    void an_analysis_covers_all_partitions_and_more_records_than_a_page() {
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        api::ProduceRecords many;
+        for (int i = 0; i < 3000; ++i) {
+            api::ProduceRecord& one =
+                many.records.emplace_back(record("orders", i % 3 == 0 ? "rare" : "hot", "12345"));
+            one.partition = i % 3 == 0 ? 0 : 2;
+            if (i >= 2990) one.value.reset();
+        }
+        QVERIFY(is<api::ProduceResponse>(watch.ask(std::move(many))));
+        QVERIFY(is<api::Done>(watch.ask(api::DeleteRecords{"orders", 0, 500})));
+        const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
+        QVERIFY(!analysis.failure);
+        QCOMPARE(analysis.offsets_read, 2500);
+        QCOMPARE(analysis.offsets_total, 2500);
+        QCOMPARE(analysis.statistics.records, 2500);
+        QCOMPARE(analysis.statistics.values.nulls, 10);
+        QCOMPARE(analysis.statistics.hot_keys.at(0).records, 2000);
+        QCOMPARE(analysis.statistics.skew, 2.4); // Partition 1 is empty.
+        QVERIFY(watch.ask(api::AnalyzeTopic{"absent"}).get<api::AnalysisResponse>().failure);
+    }
+    void an_analysis_does_not_count_transaction_markers() {
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        const api::ProducerPlan plan{
+            .topic = "orders", .rate = 500, .delivery = api::Delivery::transactional};
+        QVERIFY(is<api::Done>(watch.ask(api::StartLoadGenerators{"writer", plan})));
+        const auto writer = [&] { return watch.applications.begin()->second; };
+        QVERIFY(watch.wait_for([&] { return !watch.applications.empty() && writer().acknowledged > 0; }));
+        QVERIFY(
+            is<api::Done>(watch.ask(api::ControlLoadGenerator{writer().id, api::LoadGeneratorAction::stop})));
+        QVERIFY(watch.wait_for([&] {
+            return api::has_ended(writer().state) && watch.topics["orders"].records > writer().acknowledged;
+        }));
+        const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
+        QCOMPARE(analysis.statistics.records, writer().acknowledged);
+        QCOMPARE_GT(analysis.offsets_total, analysis.statistics.records);
+        QCOMPARE(analysis.offsets_read, analysis.offsets_total);
+    }
     void bulk_produced_records_can_be_counted_by_time_and_filtered_by_field() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);

@@ -92,8 +92,7 @@ private:
             records.insert(records.end(), page->records.begin(), page->records.end());
             if (!page->finished) return;
         }
-        if (const auto* produced = response.body.get_if<api::ProduceResponse>())
-            if (!produced->failure && produced->done < produced->repeat) return;
+        if (!api::is_last(response.body)) return;
         finished.insert_or_assign(response.request_id, std::move(response.body));
     }
 

@@ -1,17 +1,12 @@
 #include "ui/features/sql/sql_chart.h"
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/dashboards/chart_view.h"
 #include "ui/features/migration/dialog_parts.h"
 
-#include <QBarCategoryAxis>
-#include <QBarSeries>
-#include <QBarSet>
-#include <QChartView>
 #include <QDateTimeAxis>
-#include <QGraphicsLayout>
 #include <QLineSeries>
 #include <QPolygonF>
-#include <QValueAxis>
 #include <algorithm>
 
 namespace ui {
@@ -19,16 +14,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QValueAxis* sqlValueAxis(double from, double to) {
-    auto* axis = new QValueAxis;
-    const double margin = std::max(std::abs(to) * 1e-6, from == to ? 1 : (to - from) / 100);
-    axis->setRange(from == 0 ? 0 : from - margin, to + margin);
-    axis->setLabelFormat(u"%.8g"_s);
-    axis->setTickCount(4);
-    axis->applyNiceNumbers();
-    return axis;
-}
 
 QAbstractAxis* sqlTimeAxis(double fromMs, double toMs) {
     const auto time = [](double ms) {
@@ -42,21 +27,6 @@ QAbstractAxis* sqlTimeAxis(double fromMs, double toMs) {
 }
 
 // Qt Charts takes labels as HTML, and these come from records.
-void addSqlBars(QChart& chart, const QMap<QString, double>& bars) {
-    auto* values = new QBarSet({});
-    values->append(bars.values());
-    values->setColor(style::azColors(0).line);
-    values->setBorderColor(Qt::transparent);
-    auto* series = new QBarSeries;
-    series->append(values);
-    chart.addSeries(series);
-    auto* names = new QBarCategoryAxis;
-    for (const QString& name : bars.keys()) names->append(name.toHtmlEscaped() + u' ');
-    chart.addAxis(names, Qt::AlignBottom);
-    const auto [low, high] = std::minmax_element(bars.begin(), bars.end());
-    chart.addAxis(sqlValueAxis(std::min(0.0, *low), std::max(0.0, *high)), Qt::AlignLeft);
-}
-
 void addSqlLines(QChart& chart, const SqlChartData& content) {
     QPolygonF all;
     int index = 0;
@@ -72,32 +42,9 @@ void addSqlLines(QChart& chart, const SqlChartData& content) {
     }
     const QRectF bounds = all.boundingRect();
     chart.addAxis(content.isTime ? sqlTimeAxis(bounds.left(), bounds.right())
-                                 : sqlValueAxis(bounds.left(), bounds.right()),
+                                 : ChartView::valueAxis(bounds.left(), bounds.right()),
                   Qt::AlignBottom);
-    chart.addAxis(sqlValueAxis(bounds.top(), bounds.bottom()), Qt::AlignLeft);
-}
-
-QChart* makeSqlChart(const SqlChartData& content) {
-    const style::Colors& c = style::colors();
-    auto* chart = new QChart;
-    chart->setBackgroundVisible(false);
-    chart->layout()->setContentsMargins(0, 0, 0, 0);
-    chart->setMargins({0, 4, 4, 0});
-    if (!content.bars.isEmpty()) addSqlBars(*chart, content.bars);
-    if (!content.lines.isEmpty()) addSqlLines(*chart, content);
-    for (QAbstractAxis* axis : chart->axes()) {
-        axis->setLabelsFont(style::font(style::Text::caption));
-        axis->setLabelsColor(c.textMuted);
-        axis->setLinePenColor(c.line);
-        axis->setGridLineColor(c.lineSoft);
-        axis->setTruncateLabels(axis->type() == QAbstractAxis::AxisTypeBarCategory);
-        for (QAbstractSeries* series : chart->series()) series->attachAxis(axis);
-    }
-    chart->legend()->setVisible(content.lines.size() > 1);
-    chart->legend()->setAlignment(Qt::AlignRight);
-    chart->legend()->setMarkerShape(QLegend::MarkerShapeFromSeries);
-    chart->legend()->setLabelColor(c.text);
-    return chart;
+    chart.addAxis(ChartView::valueAxis(bounds.top(), bounds.bottom()), Qt::AlignLeft);
 }
 
 } // namespace
@@ -109,13 +56,9 @@ SqlChart::SqlChart(const SqlResultModel& result, QWidget* parent)
                                                  new QLabel(tr("Series"), this), series_},
                                                 {}));
     column->addWidget(note_ = makePlainLabel("sqlChartNote", style::Tone::muted, this));
-    column->addWidget(view_ = new QChartView(this), 1);
-    view_->setAccessibleName(tr("Chart"));
-    view_->setRenderHint(QPainter::Antialiasing);
-    view_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    column->addWidget(view_ = new ChartView(tr("Chart"), this), 1);
     redrawTimer_.setSingleShot(true);
     connect(&redrawTimer_, &QTimer::timeout, this, &SqlChart::redraw);
-    connect(&style::Theme::instance(), &style::Theme::changed, this, &SqlChart::redraw);
     for (Choice* choice : {x_, y_, series_})
         connect(choice, &Choice::changed, this, [this] { redrawTimer_.start(0); });
     connect(&result, &SqlResultModel::modelReset, this, &SqlChart::offerColumns);
@@ -155,9 +98,8 @@ void SqlChart::redraw() {
         note = tr("A chart needs rows with a numeric column.");
     setOptionalText(note_, note);
     series_->setEnabled(content.bars.isEmpty());
-    const std::unique_ptr<QChart> previous(view_->chart());
-    view_->setChart(makeSqlChart(content));
-    view_->setBackgroundBrush(style::colors().surface);
+    if (content.lines.isEmpty()) return view_->plotBars(content.bars.keys(), content.bars.values());
+    view_->plot([content](QChart& chart) { addSqlLines(chart, content); });
 }
 
 } // namespace ui

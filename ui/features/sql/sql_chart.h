@@ -7,9 +7,9 @@
 #include <QLabel>
 #include <QTimer>
 
-class QChartView;
-
 namespace ui {
+
+class ChartView;
 
 class SqlChart : public QWidget {
     Q_OBJECT
@@ -26,7 +26,7 @@ private:
     const SqlResultModel& result_;
     Choice *x_, *y_, *series_;
     QLabel* note_;
-    QChartView* view_;
+    ChartView* view_;
     QTimer redrawTimer_;
 };
 

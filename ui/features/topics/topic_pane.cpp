@@ -7,6 +7,7 @@
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/groups/consumers_tab.h"
 #include "ui/features/partitions/partitions_tab.h"
+#include "ui/features/records/analysis/analysis_tab.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/storage/storage_tab.h"
@@ -20,7 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 constexpr auto lastTab = "topic/tab"_L1;
-const QStringList tabNames{u"records"_s, u"partitions"_s, u"configuration"_s, u"consumers"_s, u"storage"_s};
+const QStringList tabNames{u"records"_s,   u"partitions"_s, u"configuration"_s,
+                           u"consumers"_s, u"storage"_s,    u"analysis"_s};
 } // namespace
 
 TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
@@ -86,7 +88,13 @@ void TopicPane::showTopic(const QString& name) {
         tabs_->addTab(config_, tr("Configuration"));
         tabs_->addTab(new ConsumersTab(cluster_, name, tabs_), tr("Consumers"));
         tabs_->addTab(new StorageTab(cluster_, name, tabs_), tr("Storage"));
-        tabs_->setCurrentIndex(std::clamp<int>(tab, recordsTab, storageTab));
+        auto* analysis = new AnalysisTab(cluster_, name, records_->viewSettings(), tabs_);
+        tabs_->addTab(analysis, tr("Analysis"));
+        connect(analysis, &AnalysisTab::keyActivated, this, [this](const std::vector<base::Byte>& key) {
+            records_->showKey(key);
+            tabs_->setCurrentIndex(recordsTab);
+        });
+        tabs_->setCurrentIndex(std::clamp<int>(tab, recordsTab, analysisTab));
     }
     connect(partitions_, &PartitionsTab::partitionActivated, this, [this](int partition) {
         tabs_->setCurrentIndex(recordsTab);

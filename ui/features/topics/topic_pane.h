@@ -1,6 +1,6 @@
 #pragma once
-// The page of a topic: a summary line and the Records, Partitions, Configuration, Consumers and Storage tabs.
-// The page is reused, and its tabs are recreated for each topic. UI thread.
+// The page of a topic: a summary line and the Records, Partitions, Configuration, Consumers, Storage and
+// Analysis tabs. The page is reused, and its tabs are recreated for each topic. UI thread.
 
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/page_parts.h"
@@ -29,7 +29,7 @@ public:
     PartitionsTab* partitions() { return partitions_; }
 
 private:
-    enum Tab { recordsTab, partitionsTab, configTab, consumersTab, storageTab };
+    enum Tab { recordsTab, partitionsTab, configTab, consumersTab, storageTab, analysisTab };
 
     void showTopic(const QString& name);
     void refresh();

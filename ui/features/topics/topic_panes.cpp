@@ -65,6 +65,7 @@ void addPages(PaneRegistry& registry) {
                  .title = TopicPanes::tr("Topic"),
                  .help = "records.md#read-records",
                  .tabHelp = {{"ui::StorageTab", "tiered-storage.md#watch-the-tiers-in-the-window"},
+                             {"ui::AnalysisTab", "records.md#analyze-a-topic"},
                              {"ui::PartitionsTab", "topics.md#inspect-a-topic"},
                              {"ui::ConsumersTab", "topics.md#inspect-a-topic"},
                              {"ui::ConfigEditor", "configuration.md#configure-a-topic"}},
@@ -97,6 +98,9 @@ void addTopicPanes(PaneRegistry& registry) {
     registry.add(resourceAction(ResourceType::topic, u"topic.records"_s, TopicPanes::tr("Browse records"),
                                 u"consume, read, messages, live tail, search, filter, export"_s,
                                 {u"records"_s}));
+    registry.add(resourceAction(
+        ResourceType::topic, u"topic.analysis"_s, TopicPanes::tr("Show topic analysis"),
+        u"analyze, statistics, hot keys, skew, size percentiles, nulls, tombstones"_s, {u"analysis"_s}));
     registry.add(resourceAction(ResourceType::topic, u"topic.configuration"_s,
                                 TopicPanes::tr("Edit topic configuration"),
                                 u"retention, compaction, alter configs"_s, {u"configuration"_s}));

@@ -1,0 +1,180 @@
+#include "ui/features/records/analysis/analysis_report.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/cell_delegate.h"
+#include "ui/core/widgets/painting.h"
+#include "ui/features/dashboards/chart_view.h"
+#include "ui/features/home/stat_strip.h"
+#include "ui/features/records/format_text.h"
+
+#include <QHeaderView>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+enum AnalysisCount { recordCount, keyCount, nullKeyCount, nullValueCount, skewCount };
+enum HotKeyColumn { hotKeyColumn, hotRecordsColumn, hotShareColumn };
+
+/// Draws a share as text above a bar. The cell sorts by the bar's length, from 0 to 1.
+class ShareDelegate : public CellDelegate {
+public:
+    using CellDelegate::CellDelegate;
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override {
+        return {option.fontMetrics.averageCharWidth() * 12, option.rect.height()};
+    }
+
+protected:
+    void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
+                      const QModelIndex& index) const override {
+        const QRect box = option.rect.adjusted(padding, 0, -padding, -6);
+        painter.setPen(style::colors().text);
+        painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, index.data().toString());
+        drawMeter(painter, QRectF(box.left(), box.bottom(), box.width(), 4),
+                  index.data(LinesModel::sortRole).toDouble(), style::azColors(0).line);
+    }
+};
+
+} // namespace
+
+AnalysisReport::AnalysisReport(QWidget* parent) : QScrollArea(parent), counts_(new StatStrip(this)) {
+    QVBoxLayout* column = beginScrolling(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    for (const QString& caption :
+         {tr("Records"), tr("Distinct keys"), tr("Null keys"), tr("Null values"), tr("Partition skew")})
+        counts_->add(caption);
+    column->addWidget(counts_);
+    auto* grid = new QGridLayout;
+    column->addLayout(grid, 1);
+    grid->addWidget((partitions_ = makeChart(tr("Records per partition"))).card, 0, 0, 1, 2);
+    grid->addWidget((valueSizes_ = makeChart(tr("Value size"))).card, 1, 0);
+    grid->addWidget((keySizes_ = makeChart(tr("Key size"))).card, 1, 1);
+    hotKeys_ =
+        new TableCard({}, tr("Hottest keys"), {{tr("Key")}, {tr("Records"), true}, {tr("Share")}}, this);
+    hotKeys_->showTitle();
+    hotKeys_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    hotKeys_->table().setStretchColumn(hotKeyColumn);
+    hotKeys_->table().setItemDelegateForColumn(hotShareColumn, new ShareDelegate(this));
+    hotKeys_->table().sortByColumn(hotRecordsColumn, Qt::DescendingOrder);
+    hotKeys_->onActivated([this](const QString& index) {
+        const api::KeyStatistics& key = statistics_.hot_keys.at(index.toUInt());
+        if (std::ssize(key.prefix) == key.size) emit keyActivated(key.prefix);
+    });
+    grid->addWidget(hotKeys_, 0, 2, 2, 1);
+    for (const int index : {0, 1, 2}) grid->setColumnStretch(index, index == 2 ? 5 : 4);
+}
+
+AnalysisReport::Chart AnalysisReport::makeChart(const QString& title) {
+    auto* card = new Card(title, this);
+    auto* view = new ChartView(title, card);
+    view->setMinimumHeight(fontMetrics().height() * 6);
+    card->body()->setContentsMargins(12, 10, 8, 4);
+    card->body()->addWidget(view, 1);
+    card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    return {card, view};
+}
+
+void AnalysisReport::setStatistics(const api::TopicStatistics& statistics, const RecordDecoder& decoder) {
+    statistics_ = statistics;
+    showCounts();
+    showPartitions();
+    showSizes(valueSizes_, statistics_.values);
+    showSizes(keySizes_, statistics_.keys);
+    showHotKeys(decoder);
+}
+
+void AnalysisReport::showCounts() {
+    const api::TopicStatistics& all = statistics_;
+    const auto normal = style::Tone::normal;
+    counts_->set(recordCount, format::number(all.records), format::bytes(all.keys.bytes + all.values.bytes),
+                 normal, tr("The size is that of the keys and values, before compression"));
+    if (all.distinct_keys_exact)
+        counts_->set(keyCount, format::number(all.distinct_keys));
+    else
+        counts_->set(keyCount, u"≈ "_s + format::shortNumber(static_cast<double>(all.distinct_keys)),
+                     tr("estimate"), normal,
+                     tr("There are too many keys to count exactly. The estimate is usually within 1 %."));
+    counts_->set(nullKeyCount, format::number(all.keys.nulls), format::percent(shareOf(all.keys.nulls)));
+    counts_->set(nullValueCount, format::number(all.values.nulls), format::percent(shareOf(all.values.nulls)),
+                 normal, tr("In a compacted topic, a null value is a tombstone"));
+    const auto largest = std::ranges::max_element(all.partitions, {}, &api::PartitionStatistics::records);
+    const bool isSkewed = all.skew >= 1.5;
+    counts_->set(skewCount, u"%1×"_s.arg(all.skew, 0, 'f', 2),
+                 isSkewed ? tr("partition %1").arg(largest->partition) : QString(),
+                 isSkewed ? style::Tone::warning : normal,
+                 tr("The records of the largest partition, divided by the mean. 1 is an even spread"));
+}
+
+void AnalysisReport::showPartitions() {
+    constexpr std::size_t maxBars = 24;
+    std::vector<api::PartitionStatistics> shown = statistics_.partitions;
+    const auto [least, most] = std::ranges::minmax(shown, {}, &api::PartitionStatistics::records);
+    QString subtitle = tr("from %1 to %2").arg(format::number(least.records), format::number(most.records));
+    if (shown.size() > maxBars) {
+        subtitle += u" · "_s + tr("the largest %1 of %2").arg(maxBars).arg(format::number(std::ssize(shown)));
+        std::ranges::stable_sort(shown, std::greater(), &api::PartitionStatistics::records);
+        shown.resize(maxBars);
+    }
+    QStringList names;
+    QList<double> values;
+    for (const api::PartitionStatistics& partition : shown) {
+        names << format::id(partition.partition);
+        values << static_cast<double>(partition.records);
+    }
+    partitions_.card->setSubtitle(subtitle);
+    partitions_.view->plotBars(names, values);
+}
+
+void AnalysisReport::showSizes(const Chart& chart, const api::SizeStatistics& sizes) {
+    const QMap<int, QString> shown{
+        {0, tr("min")}, {500, u"p50"_s}, {900, u"p90"_s}, {990, u"p99"_s}, {1000, tr("max")}};
+    QStringList names;
+    QList<double> values;
+    bool isExact = true;
+    for (std::size_t index = 0; index < sizes.percentiles.size(); ++index) {
+        const int quantile = api::size_quantiles.at(index);
+        if (!shown.contains(quantile)) continue;
+        names << shown[quantile];
+        values << static_cast<double>(sizes.percentiles[index]);
+        isExact = isExact && (quantile % 1000 == 0 || sizes.percentiles[index] < 1024);
+    }
+    chart.card->setSubtitle(values.isEmpty() ? tr("all are null")
+                            : isExact        ? tr("bytes")
+                                             : tr("bytes, within 0.2 %"));
+    chart.view->plotBars(names, values);
+}
+
+void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
+    const qint64 error = statistics_.hot_key_error;
+    const QString atLeast = error > 0 ? u"≥ "_s : QString();
+    const QString accuracy =
+        error > 0 ? tr("There are too many keys to count exactly. This one may have up to %1 more records.")
+                        .arg(format::number(error))
+                  : QString();
+    std::vector<Line> lines;
+    for (const api::KeyStatistics& key : statistics_.hot_keys) {
+        const bool isWhole = std::ssize(key.prefix) == key.size;
+        const serde::Decoded decoded = decoder.keys.decode(key.prefix, {decoder.schemas.get(), {}});
+        const QString text = key.size == 0 ? tr("(empty)") : decodedCell(decoded, key.prefix, 200);
+        QStringList tip{key.partition < 0 ? tr("In several partitions.")
+                                          : tr("In partition %1.").arg(key.partition)};
+        tip << (isWhole ? tr("Double-click to see its records.")
+                        : tr("This is the start of a key of %1.").arg(format::bytes(key.size)));
+        const double length =
+            static_cast<double>(key.records) / static_cast<double>(statistics_.hot_keys.front().records);
+        lines.push_back({QString::number(lines.size()),
+                         {{text, {}, tip.join(u' ')},
+                          {atLeast + format::number(key.records), qint64{key.records}, accuracy},
+                          {atLeast + format::percent(shareOf(key.records)), length, accuracy}}});
+    }
+    hotKeys_->set(std::move(lines));
+    if (statistics_.distinct_keys == 0)
+        hotKeys_->empty().offer(u"info"_s, tr("No record has a key"));
+    else
+        hotKeys_->empty().offer(u"info"_s, tr("No key stands out"),
+                                tr("None has more than %1 records.").arg(format::number(2 * error)));
+}
+
+} // namespace ui
