@@ -364,6 +364,10 @@ void ScriptedSession::add_topic(const std::string& name, std::int32_t partitions
     row.cleanup_policy = "delete";
     row.retention_ms = 604800000;
     row.configs_overridden = static_cast<std::int32_t>(overrides_[name].size());
+    for (const auto& [key, value] : overrides_[name]) {
+        if (key == "retention.bytes") row.retention_bytes = std::atoll(value.c_str());
+        if (key == "segment.bytes") row.segment_bytes = std::atoll(value.c_str());
+    }
     if (records > 0) row.last_record_ms = now_ms();
     topics_[name] = row;
     feed_.put(row);

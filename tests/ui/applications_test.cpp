@@ -3,6 +3,7 @@
 #include "api/commands/topic_commands.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/canvas/load_generator_chips.h"
@@ -87,7 +88,28 @@ private slots:
         QTRY_COMPARE(f.window().findChildren<ui::LoadGeneratorChip*>().size(), 2);
         QVERIFY(f.window().findChild<ui::LoadGeneratorChip*>()->isVisible());
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
-        QVERIFY(!sample->disabledReason(&f.cluster).isEmpty());
+        QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
+        QVERIFY(f.find<ui::Banner>("notice")->message().contains(u"on purpose"_s));
+    }
+    void the_sample_can_be_loaded_again_and_leaves_the_topic_of_the_user_alone() {
+        LoadGeneratorFixture f;
+        f.session().add_topic("orders", 3, 10);
+        const auto load = [&f] {
+            f.settle();
+            f.cluster.run(u"application.sample"_s);
+            f.settle();
+            f.settle();
+        };
+        load();
+        const auto& generators = f.cluster.bridge().applications();
+        QCOMPARE(std::get<api::ProducerPlan>(generators.at({1}).plan).topic, "sample-orders");
+        using enum api::LoadGeneratorAction;
+        for (const auto& [id, action] : {std::pair(1, kill), std::pair(2, stop), std::pair(2, forget)})
+            f.cluster.bridge().submit(api::ControlLoadGenerator{id, action});
+        load();
+        QCOMPARE(f.sent<api::CreateTopic>().size(), 1U);
+        QCOMPARE(generators.size(), 2U);
+        for (const auto& [key, row] : generators) QCOMPARE(row.state, LoadGeneratorState::running);
     }
     void a_producer_starts_with_the_dialog_settings() {
         LoadGeneratorFixture f;

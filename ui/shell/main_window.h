@@ -46,7 +46,7 @@ public:
     void quit();
     void showPalette();
     /// Shows a message in the banner above the page.
-    void showMessage(const QString& message);
+    Q_INVOKABLE void showMessage(const QString& message);
     void find();
     /// Moves the focus from the sidebar to the page, from there to the bottom panel, and back to the sidebar.
     void focusNextArea();

@@ -4,6 +4,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
 #include "ui/features/faults/fault_actions.h"
 
 #include <QCoreApplication>
@@ -11,51 +12,82 @@
 namespace ui {
 namespace {
 
-constexpr const char* sample_topic = "orders";
-constexpr const char* sample_producer_name = "order-service";
-constexpr const char* sample_group_name = "order-reports";
+// The limits keep the sample from filling the disk. They also identify its topic.
+constexpr std::int64_t sample_retention_bytes = 64 << 20, sample_segment_bytes = 16 << 20;
 
 struct Sample {
     Q_DECLARE_TR_FUNCTIONS(ui::Sample)
 };
 
-api::CreateTopic sampleTopic() {
-    api::CreateTopic topic;
-    topic.name = sample_topic;
-    topic.partitions = 6;
-    // Limit retention so that the sample cannot fill the disk.
-    topic.configs = {{"retention.bytes", "67108864"}, {"segment.bytes", "16777216"}};
-    return topic;
+/// Returns a name that is free or belongs to an earlier sample, or an empty string. Sample data must never
+/// go into a topic that may hold the user's records.
+std::string sampleTopicName(const ClusterContext& cluster) {
+    const auto& topics = cluster.bridge().topics();
+    for (const char* name : {"orders", "sample-orders"})
+        if (const auto found = topics.find({name});
+            found == topics.end() || (found->second.retention_bytes == sample_retention_bytes &&
+                                      found->second.segment_bytes == sample_segment_bytes))
+            return name;
+    return {};
 }
 
-void startSample(ClusterContext& cluster, QWidget* window) {
-    api::ProducerPlan writes;
-    writes.topic = sample_topic;
-    writes.rate = 50;
-    writes.keys = 200;
-    api::ConsumerPlan reads;
-    reads.group = sample_group_name;
-    reads.topics = {sample_topic};
-    reads.delay_ms = 30;
-    submitOrReport(cluster, api::StartLoadGenerators{sample_producer_name, writes, 1}, window);
-    submitOrReport(cluster, api::StartLoadGenerators{sample_group_name, reads, 1}, window);
+/// The commands that start or resume those of the sample's load generators that are not active.
+std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const std::string& topic) {
+    const api::StartLoadGenerators generators[] = {
+        {"order-service", api::ProducerPlan{.topic = topic, .rate = 50, .keys = 200}},
+        {"slow-reports", api::ConsumerPlan{.group = "slow-reports", .topics = {topic}, .delay_ms = 30}}};
+    std::vector<api::Command> commands;
+    const auto& rows = cluster.bridge().applications();
+    for (const api::StartLoadGenerators& wanted : generators) {
+        const auto found =
+            std::ranges::find_if(rows, [&](const auto& it) { return it.second.plan == wanted.plan; });
+        if (found == rows.end())
+            commands.emplace_back(wanted);
+        else if (api::has_ended(found->second.state))
+            commands.emplace_back(
+                api::ControlLoadGenerator{found->first.id, api::LoadGeneratorAction::start});
+        else if (found->second.state == api::LoadGeneratorState::paused)
+            commands.emplace_back(
+                api::ControlLoadGenerator{found->first.id, api::LoadGeneratorAction::resume});
+    }
+    return commands;
+}
+
+void startSample(ClusterContext& cluster, const std::string& topic, QWidget* window) {
+    for (api::Command& command : sampleCommands(cluster, topic))
+        submitOrReport(cluster, std::move(command), window);
+    const QString message =
+        Sample::tr("The sample writes 50 records a second to %1. Its consumer group slow-reports "
+                   "handles only about 30, on purpose, so that you can watch its lag grow.")
+            .arg(qt(topic));
+    // The window belongs to ui/shell, which this folder must not include.
+    QMetaObject::invokeMethod(window, "showMessage", Q_ARG(QString, message));
 }
 
 } // namespace
 
 QString sampleDisabledReason(const ClusterContext& cluster) {
     if (QString reason = topicAdminDisabledReason(cluster); !reason.isEmpty()) return reason;
-    // Never write sample data into an existing topic, which may hold the user's records.
-    return cluster.bridge().topics().contains({sample_topic})
-               ? Sample::tr("The topic “orders” already exists. Start a producer for it instead.")
-               : QString();
+    const std::string topic = sampleTopicName(cluster);
+    if (topic.empty())
+        return Sample::tr(
+            "The topics orders and sample-orders already exist. Start a producer for one instead.");
+    const bool isRunning =
+        cluster.bridge().topics().contains({topic}) && sampleCommands(cluster, topic).empty();
+    return isRunning ? Sample::tr("The sample is already running.") : QString();
 }
 
 void loadSample(ClusterContext& cluster, QWidget* window) {
-    cluster.bridge().submit(sampleTopic(), window, [&cluster, window](const api::ResponseBody& response) {
+    const std::string topic = sampleTopicName(cluster);
+    if (cluster.bridge().topics().contains({topic})) return startSample(cluster, topic, window);
+    const api::CreateTopic create{.name = topic,
+                                  .partitions = 6,
+                                  .configs = {{"retention.bytes", std::to_string(sample_retention_bytes)},
+                                              {"segment.bytes", std::to_string(sample_segment_bytes)}}};
+    cluster.bridge().submit(create, window, [&cluster, topic, window](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             return showMessageBox(window, Sample::tr("Load sample"), failureMessage(*failed));
-        startSample(cluster, window);
+        startSample(cluster, topic, window);
     });
 }
 

@@ -10,7 +10,7 @@ namespace ui {
 
 /// Returns why the sample cannot be loaded, or an empty string.
 QString sampleDisabledReason(const ClusterContext& cluster);
-/// Shows a message box over `window` on failure.
+/// Creates and starts whatever is missing of the sample. Shows a message box over `window` on failure.
 void loadSample(ClusterContext& cluster, QWidget* window);
 
 } // namespace ui

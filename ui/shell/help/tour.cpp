@@ -24,7 +24,7 @@ QList<TourStep> tourSteps() {
                       "program and starts in a second."),
              Tour::tr("New cluster…"), u"cluster.new"_s},
             {Tour::tr("Generate load"),
-             Tour::tr("The sample is a topic with a real producer and a group of consumers."),
+             Tour::tr("The sample is a topic with a real producer, and a consumer that lags on purpose."),
              Tour::tr("Load sample"), u"application.sample"_s},
             {Tour::tr("Inject a fault"),
              Tour::tr("On Overview, right-click an AZ or a broker to cut it off or kill it, and watch the "
