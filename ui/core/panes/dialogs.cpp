@@ -2,25 +2,15 @@
 
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/dialog_frame.h"
-#include "ui/core/style/theme.h"
 
-#include <QCoreApplication>
-#include <QDialogButtonBox>
 #include <QDir>
 #include <QFileDialog>
-#include <QLabel>
 #include <QMenu>
-#include <QPushButton>
 #include <QSaveFile>
-#include <QVBoxLayout>
 #include <utility>
 
 namespace ui {
 namespace {
-
-struct Dialogs {
-    Q_DECLARE_TR_FUNCTIONS(ui::Dialogs)
-};
 
 void bindToCluster(const ClusterContext& cluster, QDialog* dialog) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -51,37 +41,6 @@ void moveModelessDialogs(QWidget& from, QWidget& to) {
         // Queued, so that the dialog appears above the new window.
         QMetaObject::invokeMethod(dialog, &QWidget::show, Qt::QueuedConnection);
     }
-}
-
-QVBoxLayout* beginDialog(QDialog* dialog, const QString& title, const QString& what) {
-    if (dialog->windowTitle().isEmpty()) dialog->setWindowTitle(title);
-    auto* column = new QVBoxLayout(dialog);
-    column->setContentsMargins(20, 18, 20, 16);
-    column->setSpacing(10);
-    auto* head = new QLabel(title, dialog);
-    style::styleLabel(head, style::Text::title);
-    column->addWidget(head);
-    if (what.isEmpty()) return column;
-    auto* message = new QLabel(what, dialog);
-    message->setWordWrap(true);
-    style::styleLabel(message, style::Text::body, style::Tone::muted);
-    column->addWidget(message);
-    return column;
-}
-
-QPushButton* endDialog(QDialog* dialog, const QString& actionText, QLatin1StringView kind,
-                       const std::function<void()>& then) {
-    auto* buttons = new QDialogButtonBox(dialog);
-    auto* cancel = buttons->addButton(Dialogs::tr("Cancel"), QDialogButtonBox::RejectRole);
-    auto* act = buttons->addButton(actionText, QDialogButtonBox::AcceptRole);
-    style::setKind(act, kind);
-    const bool harmless = kind == QLatin1StringView("primary");
-    (harmless ? act : cancel)->setDefault(true);
-    if (!harmless) cancel->setFocus();
-    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, then);
-    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    dialog->layout()->addWidget(buttons);
-    return act;
 }
 
 void popUp(QMenu* menu, const QPoint& globalPos) {

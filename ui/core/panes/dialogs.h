@@ -11,8 +11,6 @@
 class QDialog;
 class QMenu;
 class QPoint;
-class QPushButton;
-class QVBoxLayout;
 class QWidget;
 
 namespace ui {
@@ -25,17 +23,10 @@ void showDialog(ClusterContext& cluster, QDialog* dialog);
 /// Moves the open dialogs of showDialog() to another window, so that they outlive `from` with their input.
 void moveModelessDialogs(QWidget& from, QWidget& to);
 
-/// Creates a dialog's layout with a title and the description `what`. The caller adds the content.
-QVBoxLayout* beginDialog(QDialog* dialog, const QString& title, const QString& what = {});
-/// Adds Cancel and an accept button labelled `actionText`, which it returns. The accept button is the default
-/// only if `kind` is "primary", so Enter never triggers a "danger" action.
-QPushButton* endDialog(QDialog* dialog, const QString& actionText, QLatin1StringView kind,
-                       const std::function<void()>& then);
-
 /// Shows a context menu, which deletes itself when it is closed.
 void popUp(QMenu* menu, const QPoint& globalPos);
 
-/// Shows a message box, with `more` as its informative text.
+/// Shows a message box, with the details `more` below the message.
 void showMessageBox(QWidget* window, const QString& title, const QString& message, const QString& more = {});
 
 /// Opens a save dialog. `then` receives the path and the selected filter if `context` still exists.

@@ -8,24 +8,17 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/topic_rules.h"
-#include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
-#include "ui/core/style/theme.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/home/connect_snippets.h"
 #include "ui/features/home/default_port.h"
 
 #include <QButtonGroup>
-#include <QCheckBox>
 #include <QFileInfo>
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QTabWidget>
 #include <QUrl>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
@@ -125,11 +118,10 @@ QWidget* makeTab(const QString& note, CopyField* code, QWidget* parent) {
 ConnectDialog::ConnectDialog(ClusterContext& cluster, QWidget* parent) : ConnectDialog(cluster, {}, parent) {}
 
 ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidget* parent)
-    : QDialog(parent), cluster_(cluster) {
+    : DialogFrame(tr("Client configuration for %1").arg(cluster.name()), {}, parent), cluster_(cluster) {
     setObjectName(u"connectDialog"_s);
-    QVBoxLayout* column = beginDialog(this, tr("Client configuration for %1").arg(cluster.name()));
-    column->addWidget(buildListeners(as.listener));
-    column->addWidget(buildCreateTopicRow());
+    body().addWidget(buildListeners(as.listener));
+    body().addWidget(buildCreateTopicRow());
     descriptionLabel_ = new QLabel(this);
     descriptionLabel_->setWordWrap(true);
     style::setTone(descriptionLabel_, style::Tone::muted);
@@ -164,9 +156,11 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     sides->setSpacing(16);
     sides->addWidget(makeScrollable(settings), 1);
     sides->addWidget(tabs_, 2);
-    column->addLayout(sides, 1);
-    column->addWidget(buildActionRow());
-    resize(fontMetrics().averageCharWidth() * 132, fontMetrics().height() * 36);
+    body().addLayout(sides, 1);
+    resultLabel_ = addText({});
+    testButton_ = addButton(tr("Test"), "tryConnection", [this] { testConnection(); });
+    saveButton_ = addButton(tr("Save as file…"), "saveClientConfig", [this] { saveFiles(); });
+    resizeInCharacters(132, 36);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &ConnectDialog::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ConnectDialog::refresh);
     chooseListener();
@@ -203,7 +197,6 @@ QWidget* ConnectDialog::buildListeners(api::ListenerKind wanted) {
         if (!plan.is_open(kind)) continue;
         auto* button = new QPushButton(listenerTitle(kind), whole);
         button->setCheckable(true);
-        button->setAutoDefault(false);
         style::setKind(button, "segment"_L1);
         listeners_->addButton(button, int(kind));
         row->addWidget(button);
@@ -225,7 +218,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
         in->layout()->addWidget(makeFieldCaption(name, in));
         in->layout()->addWidget(edit);
         connect(edit, &QLineEdit::textChanged, this, &ConnectDialog::showSnippets);
-        connect(edit, &QLineEdit::textChanged, this, [this] { resultLabel_->clear(); });
+        connect(edit, &QLineEdit::textChanged, this, [this] { setOptionalText(resultLabel_, {}); });
         return edit;
     };
     for (QWidget** part : {&login_, &certificateRow_}) {
@@ -238,7 +231,6 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
     password_ = line(tr("Password (used only in this configuration)"), as.password, login_);
     certificate_ = line(tr("File with the client's certificate and key (PEM)"), {}, certificateRow_);
     auto* choose = new QPushButton(tr("Choose…"), certificateRow_);
-    choose->setAutoDefault(false);
     certificateRow_->layout()->addWidget(choose);
     connect(choose, &QPushButton::clicked, this, [this] {
         promptOpenPath(this, tr("The client's certificate and key"), {tr("PEM (*.pem)"), tr("All files (*)")},
@@ -263,25 +255,6 @@ QWidget* ConnectDialog::buildCreateTopicRow() {
     row->addWidget(createTopicLabel_, 1);
     row->addWidget(createTopicButton_);
     return createTopicRow_;
-}
-
-QWidget* ConnectDialog::buildActionRow() {
-    auto* whole = new QWidget(this);
-    resultLabel_ = new QLabel(whole);
-    resultLabel_->setWordWrap(true);
-    testButton_ = new QPushButton(tr("Test"), whole);
-    testButton_->setObjectName(u"tryConnection"_s);
-    connect(testButton_, &QPushButton::clicked, this, &ConnectDialog::testConnection);
-    saveButton_ = new QPushButton(tr("Save as file…"), whole);
-    connect(saveButton_, &QPushButton::clicked, this, &ConnectDialog::saveFiles);
-    auto* close = new QPushButton(tr("Close"), whole);
-    close->setDefault(true);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
-    auto* row = new QHBoxLayout(whole);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(resultLabel_, 1);
-    for (QPushButton* button : {testButton_, saveButton_, close}) row->addWidget(button);
-    return whole;
 }
 
 api::ListenerKind ConnectDialog::listener() const {
@@ -310,7 +283,7 @@ void ConnectDialog::chooseListener() {
     login_->setVisible(usesScramLogin(kind));
     certificateRow_->setVisible(kind == api::ListenerKind::tls &&
                                 certificate != api::ClientCertificate::none);
-    resultLabel_->clear();
+    setOptionalText(resultLabel_, {});
     tabs_->clear(); // clear() does not delete the pages.
     for (CopyField* field : std::exchange(fields_, {})) field->parentWidget()->deleteLater();
     for (const Text& text : texts()) {
@@ -395,7 +368,7 @@ void ConnectDialog::showSnippets() {
 
 void ConnectDialog::showMessage(const QString& message, bool good) {
     style::setTone(resultLabel_, good ? style::Tone::ok : style::Tone::bad);
-    resultLabel_->setText(message);
+    setOptionalText(resultLabel_, message);
 }
 
 void ConnectDialog::createTopic() {

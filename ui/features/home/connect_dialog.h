@@ -2,16 +2,11 @@
 // The Client configuration dialog: a listener's bootstrap servers and ready-to-use client configurations. It
 // offers to create the examples' topic if the cluster has none. UI thread.
 
-#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/dialog_frame.h"
 
-#include <QDialog>
 #include <vector>
 
 class QButtonGroup;
-class QCheckBox;
-class QLabel;
-class QLineEdit;
-class QPushButton;
 class QTabWidget;
 
 namespace ui {
@@ -24,7 +19,7 @@ struct ConnectAs {
     QString user, password;
 };
 
-class ConnectDialog : public QDialog {
+class ConnectDialog : public DialogFrame {
     Q_OBJECT
 public:
     ConnectDialog(ClusterContext& cluster, QWidget* parent = nullptr);
@@ -35,7 +30,6 @@ private:
     QWidget* buildListeners(api::ListenerKind wanted);
     QWidget* buildIdentity(const ConnectAs& as);
     QWidget* buildCreateTopicRow();
-    QWidget* buildActionRow();
     api::ListenerKind listener() const;
     QString bootstrap() const;
     void chooseListener();

@@ -3,15 +3,11 @@
 #include "api/client_config.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/models/data_status.h"
-#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QDialog>
-#include <QDialogButtonBox>
-#include <QPushButton>
 #include <QTabWidget>
-#include <QVBoxLayout>
 
 namespace ui {
 
@@ -73,16 +69,14 @@ ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
 
 void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
     const api::ClusterRow& row = cluster.bridge().cluster();
-    auto* dialog = new QDialog(window);
-    dialog->setObjectName(u"externalClientConfig"_s);
-    dialog->setWindowTitle(ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()));
     QString description =
         ExternalClientConfig::tr("Clients connect with %1.").arg(protocolText(*row.external));
     if (row.external->security_protocol != "PLAINTEXT")
         description +=
             u' ' + ExternalClientConfig::tr("Stored secrets are never shown. Fill in the credentials, "
                                             "and add certificates if the cluster needs them.");
-    QVBoxLayout* column = beginDialog(dialog, dialog->windowTitle(), description);
+    auto* dialog = new DialogFrame(
+        ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()), description, window);
     auto* servers =
         new CopyField(ExternalClientConfig::tr("bootstrap servers"), CopyField::Lines::one, dialog);
     servers->setText(qt(row.bootstrap));
@@ -93,14 +87,10 @@ void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
         field->setText(text);
         tabs->addTab(field, title);
     }
-    auto* buttons = new QDialogButtonBox(dialog);
-    buttons->addButton(ExternalClientConfig::tr("Close"), QDialogButtonBox::RejectRole)->setDefault(true);
-    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    column->addWidget(servers);
-    column->addWidget(tabs, 1);
-    column->addWidget(buttons);
-    dialog->resize(dialog->fontMetrics().averageCharWidth() * 120, dialog->fontMetrics().height() * 28);
-    openDialog(cluster, dialog);
+    dialog->form().add(ExternalClientConfig::tr("Bootstrap servers"), servers);
+    dialog->body().addWidget(tabs, 1);
+    dialog->resizeInCharacters(120, 28);
+    openDialog(cluster, withName(dialog, "externalClientConfig"));
 }
 
 } // namespace ui

@@ -6,12 +6,10 @@
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"
 #include "ui/core/widgets/data_table.h"
+#include "ui/core/widgets/form_layout.h"
 #include "ui/features/migration/copy_text.h"
 #include "ui/features/migration/dialog_parts.h"
 
-#include <QFormLayout>
-#include <QLabel>
-#include <QLineEdit>
 #include <QRegularExpression>
 #include <algorithm>
 
@@ -31,14 +29,12 @@ bool isNeverCopied(const api::TopicRow& topic) {
 CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     : QWidget(parent),
       model_({{tr("Topic")}, {tr("Partitions"), true}, {tr("Records"), true}, {tr("Size"), true}}) {
-    patterns_ = new QLineEdit(u".*"_s, this);
-    patterns_->setObjectName(u"patterns"_s);
-    patterns_->setPlaceholderText(u"orders payments\\..*"_s);
-    QLabel* hint = makePlainLabel("patternHint", style::Tone::muted, this);
-    hint->setText(tr("Regular expressions, separated by spaces. Each must match a whole topic name."));
-    auto* form = new QFormLayout;
-    form->addRow(tr("Patterns"), patterns_);
-    form->addRow(QString(), hint);
+    auto* column = beginColumn(this);
+    auto* form = new FormLayout;
+    column->addLayout(form);
+    patterns_ = withName(form->addLine(tr("Patterns"), u".*"_s, u"orders payments\\..*"_s), "patterns");
+    form->setHint(patterns_,
+                  tr("Regular expressions, separated by spaces. Each must match a whole topic name."));
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 4, 1, 4);
     auto* table = new DataTable(QString(), card);
@@ -53,9 +49,6 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
     summary_ = makePlainLabel("topicSummary", style::Tone::normal, this);
     summary_->setWordWrap(false);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(form);
     column->addWidget(card, 1);
     column->addLayout(lineOf({all, none}, {summary_}));
     setFocusProxy(patterns_);

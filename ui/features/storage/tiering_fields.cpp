@@ -29,7 +29,6 @@ TieringFields::TieringFields(const api::TopicRow* topic, QWidget* parent)
     QPushButton* demo =
         makeButton(tr("Tier within seconds"), "demoTiering", this, [this] { useDemoValues(); });
     demo->setToolTip(tr("Fill in small values for a demonstration. They are below Amazon MSK's minimums."));
-    demo->setAutoDefault(false);
     style::setKind(demo, "link"_L1);
     grid_->addWidget(demo, grid_->rowCount(), 0, 1, 4, Qt::AlignRight);
 }

@@ -17,14 +17,13 @@ struct Preferences {
 };
 
 /// Adds a combo box for each set of exclusive options, such as theme and language.
-void addOptionRows(QFormLayout& form, const PaneRegistry& registry, QDialog* dialog) {
+void addOptionRows(FormLayout& form, const PaneRegistry& registry, QDialog* dialog) {
     std::map<QString, QComboBox*> combos;
     for (const ActionInfo& option : registry.actions()) {
         if (!option.isChosen) continue;
         QComboBox*& combo = combos[option.submenu];
         if (!combo) {
-            form.addRow(option.submenu, combo = new QComboBox);
-            combo->setAccessibleName(option.submenu);
+            combo = form.add(option.submenu, new QComboBox);
             combo->setObjectName(option.id.section(u'.', 0, 0));
             const auto apply = [&registry, combo, dialog] {
                 const ActionInfo* chosen = registry.action(combo->currentData().toString());
@@ -43,20 +42,17 @@ void addOptionRows(QFormLayout& form, const PaneRegistry& registry, QDialog* dia
 
 QWidget* makeGeneralPreferences(const PaneRegistry& registry, QDialog* dialog) {
     auto* tab = new QWidget;
-    auto* form = new QFormLayout(tab);
+    auto* form = new FormLayout(tab);
     form->setContentsMargins(0, 12, 0, 0);
-    form->setSpacing(12);
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
     addOptionRows(*form, registry, dialog);
-    auto* closed = new QComboBox(tab);
-    closed->setAccessibleName(Preferences::tr("When the window closes"));
+    QComboBox* closed = form->add(Preferences::tr("When the window closes"), new QComboBox);
     // In the order of WhenClosed.
     closed->addItems({Preferences::tr("Ask what to do with running clusters"),
                       Preferences::tr("Keep clusters running"), Preferences::tr("Stop the clusters")});
     closed->setCurrentIndex(static_cast<int>(whenClosed()));
     QObject::connect(closed, &QComboBox::activated, closed,
                      [](int index) { setWhenClosed(static_cast<WhenClosed>(index)); });
-    form->addRow(closed->accessibleName(), closed);
     return tab;
 }
 
