@@ -6,7 +6,7 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/widgets/filter_chip.h"
-#include "ui/features/home/stat_strip.h"
+#include "ui/features/dashboards/stat_strip.h"
 
 #include <QDateTime>
 #include <QDialog>

@@ -13,7 +13,7 @@
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/dashboards_page.h"
-#include "ui/features/home/stat_strip.h"
+#include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/inspector/log_segments_page.h"
 #include "ui/features/timeline/logs_page.h"
 #include "ui/features/timeline/timeline_panel.h"

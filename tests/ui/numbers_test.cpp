@@ -8,8 +8,8 @@
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/time_chart.h"
+#include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/dataflow/flow_view.h"
-#include "ui/features/home/stat_strip.h"
 
 #include <QElapsedTimer>
 #include <QRegularExpression>

@@ -4,7 +4,7 @@
 #include "ui/core/widgets/cell_delegate.h"
 #include "ui/core/widgets/painting.h"
 #include "ui/features/dashboards/chart_view.h"
-#include "ui/features/home/stat_strip.h"
+#include "ui/features/dashboards/stat_strip.h"
 #include "ui/features/records/format_text.h"
 
 #include <QHeaderView>

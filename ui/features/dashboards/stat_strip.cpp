@@ -1,4 +1,4 @@
-#include "ui/features/home/stat_strip.h"
+#include "ui/features/dashboards/stat_strip.h"
 
 #include "ui/core/style/colors.h"
 #include "ui/core/style/tabular.h"
