@@ -101,8 +101,9 @@ private slots:
         f.find<QAbstractButton>("timelineDetails")->click();
         QTRY_VERIFY(f.window().panel().height() > 2 * usual);
         QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
-        f.find<QAbstractButton>("timelineDetails")->click();
+        cluster.go(u"topics"_s);
         QTRY_COMPARE(f.window().panel().height(), usual);
+        QVERIFY(f.window().pageArea()->isVisible());
     }
 };
 

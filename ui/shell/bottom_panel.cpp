@@ -47,7 +47,7 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
     tabs_->setCurrentIndex(std::max(0, indexOf(stored.value("panel/tab"_L1).toString())));
     connect(&splitter_, &QSplitter::splitterMoved, this, [this] {
-        if (!expanded_ || needsHeight()) return;
+        if (!expanded_) return;
         userHeight_ = splitter_.sizes().back();
         save();
     });
@@ -208,11 +208,11 @@ void BottomPanel::applyHeight() {
     const int collapsed = header_->sizeHint().height() + 1; // The top border is 1 px.
     const bool open = !stack_->isHidden();
     setMaximumHeight(open ? QWIDGETSIZE_MAX : collapsed);
+    splitter_.widget(0)->setHidden(open && needsHeight());
     layout()->activate();
     const int total = splitter_.height() - splitter_.handleWidth();
     // The default leaves ten records visible in a window that is 700 px high.
-    const int usual = userHeight_ > 0 ? userHeight_ : total * 3 / 10;
-    const int preferred = needsHeight() ? total : usual;
+    const int preferred = userHeight_ > 0 ? userHeight_ : total * 3 / 10;
     const int wanted = open ? std::min(preferred, total * 3 / 4) : collapsed;
     splitter_.setSizes({total - wanted, wanted});
     splitter_.handle(1)->setEnabled(open);

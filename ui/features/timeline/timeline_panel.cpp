@@ -107,12 +107,14 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     });
     stack_->addWidget(table_);
     stack_->addWidget(empty_);
-    stack_->setMinimumHeight(2 * table_->verticalHeader()->defaultSectionSize());
+    stack_->setMinimumHeight(3 * table_->verticalHeader()->defaultSectionSize());
     split_->setChildrenCollapsible(false);
     split_->addWidget(card);
     split_->addWidget(buildPastStateCard());
     split_->setStretchFactor(0, 1);
     split_->setStretchFactor(1, 1);
+    // The details cover the page.
+    connect(&cluster_.navigator(), &Navigator::moved, this, [this] { details_->setChecked(false); });
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(250);
     connect(&refreshTimer_, &QTimer::timeout, this, &TimelinePanel::refresh);
@@ -146,6 +148,7 @@ QLayout* TimelinePanel::buildHead() {
     row->setSpacing(8);
     row->addWidget(filterEdit_);
     row->addLayout(chips, 1);
+    row->setAlignment(chips, Qt::AlignVCenter);
     row->addWidget(details_);
     return row;
 }
@@ -178,8 +181,9 @@ void TimelinePanel::buildTable() {
     table_->setStretchColumn(TimelineModel::what);
     table_->setItemDelegateForColumn(TimelineModel::what, new EventMessageDelegate(table_));
     table_->horizontalHeader()->hide();
+    table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     const auto openRow = [this](const QModelIndex& index) {
-        details_->setChecked(false); // The page needs the space again.
+        details_->setChecked(false); // The resource's page may be the current one.
         goToObject(cluster_, model_.group(filter_.mapToSource(index).row()));
     };
     connect(table_, &DataTable::rowActivated, this, openRow);
@@ -208,6 +212,7 @@ bool TimelinePanel::needsHeight() const {
 
 void TimelinePanel::showDetails(bool shown) {
     axisCard_->setVisible(shown);
+    details_->setText(shown ? tr("Hide details") : tr("Details"));
     emit needsHeightChanged();
     refresh();
     onCurrentChanged(table_->currentIndex());
