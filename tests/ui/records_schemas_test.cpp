@@ -6,6 +6,7 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/models/record_text.h"
+#include "ui/features/load_generators/start_dialog.h"
 #include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
@@ -245,6 +246,21 @@ private slots:
         dialog.submit();
         QCOMPARE(base::as_text(*context.sent<api::ProduceRecords>().at(0).second.records.at(0).value),
                  "plain");
+    }
+    void a_load_generator_proposes_the_subject_of_its_topic() {
+        rig::Context context;
+        addRegistry(context);
+        QWidget window;
+        const auto boxes =
+            ui::promptStartProducer(context.cluster.get(), &window)->findChildren<QComboBox*>();
+        QComboBox *topic = boxes.at(0), *subject = boxes.at(1);
+        QCOMPARE(subject->accessibleName(), u"Value subject"_s);
+        topic->setCurrentText(u"orders"_s);
+        answerLookups(context, found);
+        QCOMPARE(subject->currentText(), u"orders-value"_s);
+        topic->setCurrentText(u"empty"_s);
+        answerLookups(context, found);
+        QCOMPARE(subject->currentText(), QString());
     }
     void the_editor_validates_at_the_field_and_encodes() {
         rig::Context context;

@@ -5,6 +5,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/records/editor/schema_picker.h"
+#include "ui/features/records/subject_watch.h"
 
 #include <QCoreApplication>
 #include <array>
@@ -48,6 +49,20 @@ QWidget* openStartDialog(DialogFrame* dialog, ClusterContext* cluster,
     return dialog;
 }
 
+/// Proposes the topic's own subject, because its consumers could not decode sample orders.
+void followTopicSubject(ClusterContext& cluster, const QComboBox* topic, QComboBox* subject) {
+    auto* watch = new SubjectWatch(cluster.bridge(), serde::RecordPart::value, subject);
+    watch->setParent(subject);
+    QObject::connect(watch, &SubjectWatch::changed, subject,
+                     [watch, subject, proposed = QString()]() mutable {
+                         const QString now = watch->schema() ? watch->subject() : QString();
+                         if (subject->currentText() == std::exchange(proposed, now))
+                             subject->setEditText(now);
+                     });
+    QObject::connect(topic, &QComboBox::currentTextChanged, watch, &SubjectWatch::setTopic);
+    watch->setTopic(topic->currentText());
+}
+
 } // namespace
 
 QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
@@ -69,6 +84,7 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
                              api::SchemaRegistryRow::Kind::none;
     form.setFieldVisible(subject, hasRegistry);
     if (hasRegistry) fillSubjects(cluster->bridge(), subject);
+    if (hasRegistry) followTopicSubject(*cluster, topic, subject);
     QSpinBox* size = form.addNumber(StartDialog::tr("Record size"), {0, api::ProducerPlan::max_size}, 0,
                                     StartDialog::tr(" bytes"), StartDialog::tr("natural order size"));
     form.onChange([=] {
