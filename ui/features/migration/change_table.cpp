@@ -19,7 +19,7 @@ ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mo
                            {tr("Setting")},
                            {isPlan ? tr("Before") : tr("Left")},
                            {isPlan ? tr("After") : tr("Right")}},
-                          {isPlan ? 100 : 130, 70, -170, 160, 160, 160}, this);
+                          this);
     detail_ = makePlainLabel("changeDetail", style::Tone::muted, this);
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     detail_->hide();
