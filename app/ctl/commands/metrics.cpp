@@ -1,8 +1,8 @@
 // ripariumctl metrics, top, clients and alarm ...
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/client_health_text.h"
 #include "app/ctl/cluster_selection.h"
+#include "app/ctl/commands/client_health_text.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"

@@ -1,4 +1,4 @@
-#include "app/ctl/client_health_text.h"
+#include "app/ctl/commands/client_health_text.h"
 
 #include "base/enum_names.h"
 #include "session/local/control/security_json.h"
