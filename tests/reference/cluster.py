@@ -235,7 +235,7 @@ def main():
         client.start()
     until(lambda: all(sum(client.counts.values()) for client in clients), 'every client is active')
     if has_components:
-        until(lambda: 'FAILED' in ctl('connector', 'list'), 'the connector fails', 120)
+        until(lambda: 'failed' in ctl('connector', 'list').lower(), lambda: 'a failed connector in ' + ctl('connector', 'list'), 60)
     print(json.dumps({'document': str(data_dir.with_suffix('.riparium')), 'data_dir': str(data_dir), 'bootstrap': bootstrap}), flush=True)
     serve_commands(clients)
     os._exit(0)  # librdkafka would wait for brokers that may be gone.
