@@ -6,6 +6,17 @@
 #include <array>
 
 namespace api {
+namespace {
+
+/// Whether `id` has the prefix and ends with a hyphen and a UUID.
+bool is_generated_id(std::string_view id, std::string_view prefix) {
+    constexpr std::string_view shape = "-xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+    const auto has_shape = [](char found, char wanted) { return (found == '-') == (wanted == '-'); };
+    return id.starts_with(prefix) && id.size() >= shape.size() &&
+           std::ranges::equal(id.substr(id.size() - shape.size()), shape, has_shape);
+}
+
+} // namespace
 
 bool is_internal_topic(std::string_view name) {
     return name.starts_with("__") || name.starts_with("_confluent") || name.starts_with("_redpanda") ||
@@ -19,7 +30,8 @@ bool is_internal_group(std::string_view id) {
 
 bool is_internal_client(std::string_view id) {
     constexpr std::array<std::string_view, 3> own{"riparium", "riparium-trial", "riparium-starting-position"};
-    return is_internal_group(id) || std::ranges::count(own, id) > 0;
+    return is_internal_group(id) || std::ranges::count(own, id) > 0 || is_generated_id(id, "lambda-") ||
+           is_generated_id(id, "firehose-");
 }
 
 } // namespace api

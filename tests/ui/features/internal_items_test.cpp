@@ -58,6 +58,8 @@ private slots:
         row(u"_confluent-ksql-riparium__command_topic"_s, u"SQL server: statements"_s);
         row(u"__riparium_connect_offsets"_s, u"Connect workers: offsets"_s);
         row(u"__amazon_msk_connect_status_to_s3_0f1e-2"_s, u"MSK Connect workers of to_s3"_s);
+        row(u"firehose-to-lake-c2c44c02-dc49-402d-a9f8-a0167be551d3"_s, u"Firehose stream to-lake"_s);
+        row(u"lambda-orders"_s, u"lambda-orders"_s);
         row(u"__consumer_offsets"_s, u"__consumer_offsets"_s);
         row(u"orders-changelog"_s, u"orders-changelog"_s);
     }

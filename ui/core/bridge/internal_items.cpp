@@ -37,6 +37,8 @@ const std::vector<NamePattern>& namePatterns() {
               QT_TRANSLATE_NOOP("ui::InternalItems", "Connect workers: %1")),
         entry(u"__(?:riparium|amazon_msk)_connect.*"_s,
               QT_TRANSLATE_NOOP("ui::InternalItems", "Connect workers")),
+        entry(u"lambda-(.{8}).{28}"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Lambda mapping %1")),
+        entry(u"firehose-(.+)-.{36}"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Firehose stream %1")),
         entry(u"_schemas|schema-registry"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Schema Registry")),
         entry(u"__remote_log_metadata"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Tiered storage: metadata")),
         entry(u"__riparium_copy"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Copy: checkpoints")),

@@ -1,6 +1,5 @@
 #include "ui/features/groups/groups_page.h"
 
-#include "api/analysis/internal.h"
 #include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/internal_items.h"
@@ -61,7 +60,7 @@ void GroupsPage::refresh() {
             {qt(group.id),
              {{readableName(group.id),
                {},
-               api::is_internal_group(group.id) ? qt(group.id).toHtmlEscaped() : QString()},
+               readableName(group.id) == qt(group.id) ? QString() : qt(group.id).toHtmlEscaped()},
               pillCell(groupStateText(group.state), groupStateColors(group.state),
                        groupStateHelp(group.state)),
               textCell(group.type),
