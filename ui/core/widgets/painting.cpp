@@ -17,6 +17,11 @@ QFont badgeFont() {
     return font;
 }
 
+/// Some states are in lower case, because they also appear inside sentences.
+QString badgeText(const QString& word) {
+    return word.left(1).toUpper() + word.mid(1);
+}
+
 } // namespace
 
 void drawCard(QPainter& painter, const QRectF& rect, const QColor& bar, const QColor& border) {
@@ -39,7 +44,8 @@ void drawCard(QPainter& painter, const QRectF& rect, const QColor& bar, const QC
 }
 
 qreal badgeWidth(const QString& word) {
-    const qreal words = word.isEmpty() ? 0 : QFontMetricsF(badgeFont()).horizontalAdvance(word) + 5;
+    const qreal words =
+        word.isEmpty() ? 0 : QFontMetricsF(badgeFont()).horizontalAdvance(badgeText(word)) + 5;
     return words + badge_dot + 2 * badge_side;
 }
 
@@ -59,7 +65,7 @@ qreal drawBadge(QPainter& painter, qreal right, qreal middle, const QString& wor
     painter.setFont(font);
     painter.setPen(colors.text);
     painter.drawText(pill.adjusted(badge_side + badge_dot + 5, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                     word);
+                     badgeText(word));
     return width;
 }
 
