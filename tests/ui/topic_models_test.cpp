@@ -1,6 +1,7 @@
 #include "rig.h"
 
 #include "support/test_program.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/features/partitions/partitions_model.h"
 #include "ui/features/records/records_model.h"
 #include "ui/features/topics/topics_model.h"
@@ -145,4 +146,3 @@ private slots:
 
 RIPARIUM_TEST(TopicModelsTest)
 #include "topic_models_test.moc"
-#include "ui/core/bridge/internal_items.h"

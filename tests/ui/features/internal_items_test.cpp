@@ -3,6 +3,7 @@
 #include "support/test_program.h"
 #include "tables.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/event_text.h"
 
 #include <QCheckBox>
 
@@ -101,4 +102,3 @@ private slots:
 
 RIPARIUM_TEST(InternalItemsTest)
 #include "internal_items_test.moc"
-#include "ui/core/models/event_text.h"
