@@ -83,6 +83,7 @@ ui::ClusterContext& showSampleFlow(WindowFixture& f) {
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
     for (const char* topic : {"orders", "invoices", "clicks"}) f.session().add_topic(topic, 6, 8'204'113);
+    f.session().tick(); // This publishes the groups.
     f.session().schemas.add_samples();
     f.session().set_schema_registry();
     addFlowTraffic(f, "checkout", "orders", true, 680);

@@ -120,7 +120,7 @@ private slots:
         inputs.stages = {{.node = {.id = u"f"_s, .name = u"f"_s, .health = ui::FlowHealth::failed},
                           .groups = {u"mapping"_s},
                           .clientIds = {u"lambda-1"_s}}};
-        inputs.groups["mapping"].topics["in"] = {};
+        inputs.stages[0].reads << u"in"_s;
         QCOMPARE(flowEdges(inputs), u"in>f 0"_s);
         inputs.groups["mapping"].topics["in"] = {70, 0};
         QCOMPARE(flowEdges(inputs), u"in>f 0"_s);

@@ -61,6 +61,11 @@ public:
         for (const api::TopicRow& topic : inputs_.topics) addTopic(topic);
         for (const FlowStage& stage : inputs_.stages) addStage(stage);
         for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
+        // Without a commit, only fetches can show a rate, unless the stage is known to have failed.
+        for (const auto& [key, edge] : graph_.edges)
+            if (graph_.find(key.second)->health == FlowHealth::failed &&
+                graph_.find(key.first)->kind == FlowKind::topic)
+                progress_.try_emplace(key, 0);
         if (inputs_.traffic)
             for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
         for (const api::Client& client : inputs_.clients | std::views::reverse)
@@ -143,12 +148,8 @@ private:
             FlowEdge& edge = topicEdge(node, qt(name), false);
             edge.lag = topic.lag;
             if (topic.lag > 0) edge.health = graph_.nodes[node].health;
-            // Without a commit, only fetches can show a rate, unless the consumer is known to have failed.
-            const FlowEdgeKey key(topicNodeId(qt(name)), node);
             if (topic.lag || topic.commitRate)
-                progress_.try_emplace(key, topic.commitRate);
-            else if (graph_.nodes[node].health == FlowHealth::failed)
-                progress_.try_emplace(key, 0);
+                progress_.try_emplace({topicNodeId(qt(name)), node}, topic.commitRate);
         }
         if (!groupNodes_.contains(qt(id))) return;
         for (const std::string& client : group.clientIds) groupsByClient_[client].push_back(id);
