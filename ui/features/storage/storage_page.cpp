@@ -62,8 +62,7 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
     column->addWidget(banner_ = new Banner(this));
     volumes_ = new TableCard(
         u"storage-volumes"_s, tr("Volumes"),
-        {{tr("Broker"), true}, {tr("Volume")}, {tr("Used"), true}, {tr("Size"), true}, {tr("Usage"), true}},
-        this);
+        {{tr("Broker")}, {tr("Volume")}, {tr("Used"), true}, {tr("Size"), true}, {tr("Usage"), true}}, this);
     column->addWidget(volumes_, 1);
     list_ = new TableCard(u"storage-topics"_s, tr("Tiers by topic"),
                           withTierColumns({{tr("Topic")}, {tr("Local retention")}}), this);
