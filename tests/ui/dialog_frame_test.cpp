@@ -96,6 +96,14 @@ private slots:
         QTest::keyClick(f.dialog.dismissButton(), Qt::Key_Return);
         QVERIFY(f.sent<api::DeleteTopic>().empty() && !f.dialog.isVisible());
     }
+    void a_hidden_button_stays_hidden() {
+        ui::DialogFrame dialog(u"Title"_s, {}, nullptr);
+        dialog.setStyleSheet(u"QDialog { color: red; }"_s);
+        QPushButton* later = dialog.addButton(u"Later"_s, "later", [] {});
+        later->hide();
+        dialog.show();
+        QVERIFY(later->isHidden() && dialog.dismissButton()->isVisible());
+    }
     void a_cancelled_dialog_is_not_accepted_by_a_late_response() {
         FrameFixture f;
         const ui::DialogFrame::Completion complete = f.dialog.beginWork();

@@ -208,8 +208,8 @@ void DialogFrame::openStandalone() {
 
 void DialogFrame::resizeInCharacters(int columns, int lines) {
     const QSize wanted(fontMetrics().averageCharWidth() * columns, fontMetrics().height() * lines);
-    const QSize room =
-        screen()->availableSize().expandedTo(parentWidget() ? parentWidget()->size() : QSize());
+    const QWidget* over = parentWidget() ? parentWidget()->window() : nullptr;
+    const QSize room = over && !qobject_cast<const QDialog*>(over) ? over->size() : screen()->availableSize();
     resize(wanted.boundedTo(room - QSize(24, 48)).expandedTo({1, 1}));
 }
 
@@ -219,8 +219,15 @@ void DialogFrame::completeLayout() {
     if (!stretches && !body_->expandingDirections().testFlag(Qt::Vertical)) body_->addStretch();
     // Changing the parent moves the buttons to the end of the tab order.
     const QPointer<QWidget> focus = focusWidget();
+    QList<QAbstractButton*> hidden = buttons_->buttons();
+    hidden.removeIf([](const QWidget* it) {
+        return !it->isHidden() || !it->testAttribute(Qt::WA_WState_ExplicitShowHide);
+    });
     footer_->setParent(nullptr);
     body_->addWidget(footer_);
+    ensurePolished();
+    // QDialogButtonBox shows all its buttons when its style is set again.
+    for (QWidget* button : hidden) button->hide();
     // keyPressEvent() decides what Enter presses.
     for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
     setEnterButton(enterButton_);
@@ -232,7 +239,6 @@ void DialogFrame::completeLayout() {
         focus->setFocus();
     else if (qobject_cast<QPushButton*>(first) || (submit_ && !enterButton_ && forms_.empty()))
         (enterButton_ ? enterButton_ : dismiss_)->setFocus();
-    ensurePolished();
     if (!testAttribute(Qt::WA_Resized))
         resizeInCharacters(std::clamp(sizeHint().width() / fontMetrics().averageCharWidth() + 1, 72, 96));
     resize(size().expandedTo({minimumSizeHint().width(), 0}));

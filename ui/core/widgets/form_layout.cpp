@@ -36,6 +36,7 @@ void FormLayout::addField(const QString& label, QWidget* field, const QWidgetLis
     if (!beside.isEmpty() && !line->expandingDirections().testFlag(Qt::Horizontal)) line->addStretch();
     column->addWidget(row.note);
     row.note->setWordWrap(true);
+    row.note->setAlignment(Qt::AlignTop);
     row.note->setFont(style::font(style::Text::caption));
     row.note->hide();
     if (field->accessibleName().isEmpty()) field->setAccessibleName(label);

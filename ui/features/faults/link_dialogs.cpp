@@ -148,8 +148,8 @@ void editLink(ClusterContext& cluster, const std::string& a, const std::string& 
     directions->addWidget(second);
     const auto forward = addLinkFields(*dialog, first, {a, b}, injectedLinkState(cluster, {a, b}));
     const auto backward = addLinkFields(*dialog, second, {b, a}, injectedLinkState(cluster, {b, a}));
-    const QCheckBox* symmetric =
-        dialog->form().addCheck(LinkDialogs::tr("Same in both directions"), forward() == backward());
+    QCheckBox* symmetric = dialog->form().addWide(new QCheckBox(LinkDialogs::tr("Same in both directions")));
+    symmetric->setChecked(forward() == backward());
     dialog->form().onChange([=] { second->setEnabled(!symmetric->isChecked()); });
     dialog->openWithAction(cluster, LinkDialogs::tr("Set link"), [=, &cluster] {
         const api::SetLink command{a, b, forward(), symmetric->isChecked()};

@@ -50,7 +50,7 @@ void ResetGroupDialog::buildTable() {
     table->setAccessibleName(tr("Before and after"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table->setUp(&checked_, false);
-    table->setMinimumSize(560, 180);
+    table->setMinimumSize(560, 240);
     checked_.toggleOnSpace(*table);
     countLabel_ = makeLabel({}, this, style::Text::body, style::Tone::muted);
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
