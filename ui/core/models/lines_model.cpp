@@ -94,7 +94,7 @@ QVariant LinesModel::data(const QModelIndex& index, int role) const {
     case Qt::TextAlignmentRole:
         return alignment(index.column());
     case pillRole:
-        return cell.pill ? pillValue(*cell.pill) : QVariant();
+        return cell.pill && !cell.text.isEmpty() ? pillValue(*cell.pill) : QVariant();
     case sortRole:
         return cell.order.isValid() ? cell.order : QVariant(cell.text);
     case keyRole:

@@ -119,7 +119,7 @@ void DataTable::distributeWidth() {
     };
     std::vector<Range> ranges;
     int available = viewport()->width(), wanted = 0;
-    const int readable = 12 * fontMetrics().horizontalAdvance(u'0');
+    const int digit = fontMetrics().horizontalAdvance(u'0');
     for (int column = 0; column < static_cast<int>(columns_.size()); ++column) {
         if (isColumnHidden(column)) continue;
         const Column& it = columns_[static_cast<std::size_t>(column)];
@@ -128,6 +128,7 @@ void DataTable::distributeWidth() {
             available -= it.user;
             continue;
         }
+        const int readable = digit * (column == 0 ? 20 : 12); // The first column names the row.
         const int least =
             std::max({header->sectionSizeHint(column), it.minimum, std::min(it.content, readable)});
         wanted += ranges.emplace_back(Range{column, least, std::max(least, it.content)}).most;
@@ -141,6 +142,7 @@ void DataTable::distributeWidth() {
     int limit = 0;
     for (int step = 1 << 12; step > 0; step /= 2)
         if (totalAt(limit + step) <= available) limit += step;
+    if (limit == 0) limit = 28 * digit; // The table scrolls anyway.
     int spare = std::max(0, available - totalAt(limit));
     const bool stretches = std::ranges::count(ranges, stretchColumn_, &Range::column) > 0;
     for (const Range& it : ranges) {

@@ -84,8 +84,10 @@ void DataFlowPage::buildHeader() {
     auto* add = new MenuButton(DataFlow::tr("Add"), "addToFlow", this,
                                [this](QMenu& menu) { sources_->fillAddMenu(menu); });
     style::setKind(add, "primary"_L1);
-    beginPage(this, DataFlow::tr("Data flow"), {}, {trace_, add})
-        ->addLayout(filterBar(filter_, {span, problemsOnly_}));
+    // The filter bar shares the header's row, because the canvas needs the height.
+    auto* header = pageHeader(this, DataFlow::tr("Data flow"), {}, {trace_, add});
+    beginColumn(this)->addLayout(header);
+    header->insertLayout(1, filterBar(filter_, {span, problemsOnly_}), 1);
     connect(filter_, &QLineEdit::textChanged, this, &DataFlowPage::refilter);
     connect(problemsOnly_, &QCheckBox::toggled, this, &DataFlowPage::refilter);
     connect(span, &Choice::changed, this, [this, span] { sources_->setWindow(span->number()); });

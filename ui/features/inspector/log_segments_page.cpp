@@ -62,6 +62,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         read(files_.segment, pageStarts_);
     });
     offset_ = new FilterEdit(tr("Go to offset"), this);
+    offset_->setPlaceholderText(offset_->accessibleName());
     offset_->setObjectName(u"offset"_s);
     offset_->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{1,18}"_s), this));
     connect(offset_, &QLineEdit::returnPressed, this, [this] { seek(offset_->text().toLongLong()); });

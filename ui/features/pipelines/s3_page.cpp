@@ -32,14 +32,14 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     QPushButton* refresh = makeButton(tr("Refresh"), "refreshObjects", this, [this] { reload(); });
     copy_ = makeButton(tr("Copy URI"), "copyUri", this, [this] { copyUri(); });
     save_ = makeButton(tr("Save as…"), "saveObject", this, [this] { saveObject(); });
-    QVBoxLayout* column = beginPage(this, u"S3"_s, {}, {refresh, copy_, save_});
-    column->addWidget(banner_ = new Banner(this));
     up_ = makeButton(tr("Up"), "folderUp", this, [this] { goUp(); });
     location_ = new ElidedLabel(Qt::ElideMiddle, this);
     location_->setObjectName(u"s3Location"_s);
     more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
     filter_ = new FilterEdit(tr("Filter objects"), this);
-    column->addLayout(filterBar(filter_, {up_, location_}, {more_}));
+    QVBoxLayout* column = beginPage(this, u"S3"_s, {up_, location_}, {refresh, copy_, save_});
+    column->addWidget(banner_ = new Banner(this));
+    column->addLayout(filterBar(filter_, {}, {more_}));
     list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
                           {{tr("Name")}, {tr("Size"), true}, {tr("Last modified")}}, this);
     list_->setFilter(filter_);

@@ -147,8 +147,8 @@ void SchemasPage::refresh() {
     const QString unreadable = schemaReadDisabledReason(cluster_);
     const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
     switch_->setState(cluster_.layout().schema_registry, qt(registry_.url));
-    enableUnless(infer_, unreadable);
-    filter_->setEnabled(hasSubjects);
+    infer_->setVisible(unreadable.isEmpty());
+    filter_->setVisible(hasSubjects);
     settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
     showDeleted_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
     enableUnless(register_, schemaWriteDisabledReason(cluster_));
