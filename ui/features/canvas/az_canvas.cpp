@@ -110,6 +110,10 @@ AzCanvas::AzCanvas(QWidget* parent) : QWidget(parent) {
     all->addLayout(columnsLayout_);
     all->addLayout(racklessControllers_ = new QHBoxLayout);
     racklessControllers_->setSpacing(10);
+    racklessControllers_->addWidget(racklessNote_ =
+                                        new QLabel(tr("Kafka does not report\na controller's rack"), this));
+    style::styleLabel(racklessNote_, style::Text::caption, style::Tone::muted);
+    racklessNote_->hide();
     all->addWidget(links_);
     connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
     setAccessibleName(tr("Availability zones and their brokers"));
@@ -232,7 +236,8 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     };
     drop(brokers_, rows.brokers);
     drop(controllers_, rows.controllers);
-    racklessControllers_->setContentsMargins(0, racklessControllers_->count() > 0 ? 10 : 0, 0, 0);
+    racklessNote_->setVisible(racklessControllers_->count() > 1);
+    racklessControllers_->setContentsMargins(0, racklessNote_->isHidden() ? 0 : 10, 0, 0);
     if (isExternal_) hideEmptyColumns(rows);
     setReplicas(rows);
     loadGenerators_->setRows(rows, health_);

@@ -100,6 +100,7 @@ private:
     bool isExternal_ = false;
     QHBoxLayout* columnsLayout_ = nullptr;
     QHBoxLayout* racklessControllers_ = nullptr; ///< A row below the columns.
+    QLabel* racklessNote_ = nullptr;
     LinkBand* links_ = nullptr;
     LoadGeneratorChips* loadGenerators_ = nullptr;
     std::map<std::string, AzColumn*> columns_;

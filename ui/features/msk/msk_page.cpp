@@ -110,7 +110,10 @@ QWidget* MskPage::buildSummary() {
             form->addRow(makeLabel(title, card, style::Text::body, style::Tone::muted),
                          facts_[path] = new ElidedLabel(card));
             facts_[path]->setObjectName(path);
-            form->labelForField(facts_[path])->setToolTip(u"DescribeClusterV2: clusterInfo."_s + path);
+            QWidget* label = form->labelForField(facts_[path]);
+            label->setToolTip(u"DescribeClusterV2: clusterInfo."_s + path);
+            label->setMinimumWidth(
+                std::max(label->sizeHint().width(), fontMetrics().averageCharWidth() * 24));
         }
         const int index = grid->count();
         grid->addWidget(card, index / 2, index % 2);
@@ -221,7 +224,11 @@ void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& br
                 endpoint_, region(), qt(arn())));
     for (const auto& [label, text] : texts) {
         CopyField*& field = copyFields_[label];
-        if (!field) copyForm_->addRow(label, field = new CopyField(label, CopyField::Lines::one));
+        if (!field) {
+            QLabel* title = makeLabel(label, this, style::Text::body, style::Tone::muted);
+            copyForm_->addRow(title, field = new CopyField(label, CopyField::Lines::one));
+            title->setMinimumHeight(field->sizeHint().height()); // Centers it beside the field.
+        }
         field->setText(text);
     }
     for (const auto& [label, field] : copyFields_)

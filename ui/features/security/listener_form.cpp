@@ -13,7 +13,7 @@ ListenerForm::ListenerForm(QWidget* parent) : Card(parent), form_(new FormLayout
     auto* grid = new QGridLayout;
     body()->addLayout(grid);
     grid->setHorizontalSpacing(20);
-    grid->setVerticalSpacing(6);
+    grid->setVerticalSpacing(5);
     grid->setColumnStretch(2, 1);
     int column = 0;
     for (const QString& title : {tr("Listener"), tr("Port"), tr("Clients need"), tr("State")})
@@ -29,19 +29,28 @@ ListenerForm::ListenerForm(QWidget* parent) : Card(parent), form_(new FormLayout
         addRule();
     }
     body()->addLayout(form_);
-    certificate_ =
-        form_->addChoice(tr("Client certificates"),
-                         {{tr("not requested"), int(api::ClientCertificate::none)},
-                          {tr("accepted on the TLS listener"), int(api::ClientCertificate::accepted)},
-                          {tr("required on the TLS listener"), int(api::ClientCertificate::required)}});
-    reach_ = form_->addChoice(
-        tr("Reachable from"),
-        Choice::numbered({tr("this machine only"), tr("also containers"), tr("also the local network")}));
-    reach_->setObjectName(u"reach"_s);
-    for (Choice* choice : {certificate_, reach_})
-        choice->setFixedWidth(fontMetrics().averageCharWidth() * 40);
-    interBrokerTls_ =
-        form_->add(tr("Between brokers"), withName(new QCheckBox(tr("Inter-broker TLS")), "inClusterTls"));
+    certificate_ = new Choice(tr("Client certificates"),
+                              {{tr("not requested"), int(api::ClientCertificate::none)},
+                               {tr("accepted"), int(api::ClientCertificate::accepted)},
+                               {tr("required"), int(api::ClientCertificate::required)}},
+                              this);
+    reach_ = withName(new Choice(tr("Reachable from"),
+                                 Choice::numbered({tr("this machine only"), tr("also containers"),
+                                                   tr("also the local network")}),
+                                 this),
+                      "reach");
+    interBrokerTls_ = withName(new QCheckBox(tr("Inter-broker TLS"), this), "inClusterTls");
+    const auto addSetting = [this](const QString& label, QWidget* field, const QString& text = {}) {
+        QLabel* note = makeNote(text, this, style::Text::caption);
+        note->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+        field->setFixedWidth(fontMetrics().averageCharWidth() * 30);
+        form_->add(label, field, {note});
+        return note;
+    };
+    addSetting(certificate_->accessibleName(), certificate_, tr("Mutual TLS on the TLS listener."));
+    reachNote_ = addSetting(reach_->accessibleName(), reach_);
+    interBrokerNote_ = addSetting(tr("Between brokers"), interBrokerTls_);
+    interBrokerTls_->setAccessibleName(interBrokerTls_->text());
     const auto edited = [this] {
         plan_.certificate = static_cast<api::ClientCertificate>(certificate_->number());
         plan_.reach = static_cast<api::ListenerReach>(reach_->number());
@@ -101,16 +110,16 @@ void ListenerForm::showReach(const api::SecurityRow& row) {
         });
     const bool network = plan_.reach == api::ListenerReach::network;
     reach_->choose(int(plan_.reach));
-    form_->setHint(reach_,
-                   lacksAddress ? tr("This machine had no address on that network at startup. Restart the "
-                                     "cluster when it has one.")
-                   : network    ? tr("Any host on this network can try passwords and flood the brokers. "
-                                        "Authenticated clients are limited only by ACLs.")
-                   : plan_.reach == api::ListenerReach::containers
-                       ? tr("All containers on this machine can reach all enabled listeners. See Client "
-                            "configuration for the addresses.")
-                       : tr("Applications in containers cannot connect to 127.x."),
-                   lacksAddress || network);
+    reachNote_->setText(lacksAddress
+                            ? tr("This machine had no address on that network at startup. Restart the "
+                                 "cluster when it has one.")
+                        : network ? tr("Any host on this network can try passwords and flood the brokers. "
+                                       "Authenticated clients are limited only by ACLs.")
+                        : plan_.reach == api::ListenerReach::containers
+                            ? tr("All containers on this machine can reach all enabled listeners. See Client "
+                                 "configuration for the addresses.")
+                            : tr("Applications in containers cannot connect to 127.x."));
+    style::setTone(reachNote_, lacksAddress || network ? style::Tone::warning : style::Tone::muted);
 }
 
 void ListenerForm::set(const api::SecurityRow& row, const api::ListenerPlan& plan) {
@@ -123,9 +132,8 @@ void ListenerForm::set(const api::SecurityRow& row, const api::ListenerPlan& pla
     form_->setFieldVisible(certificate_, plan.tls);
     certificate_->choose(int(plan.certificate));
     interBrokerTls_->setChecked(plan.in_cluster_tls);
-    form_->setHint(interBrokerTls_, plan.in_cluster_tls
-                                        ? tr("Nodes authenticate each other with certificates.")
-                                        : tr("Replication and election traffic is unencrypted."));
+    interBrokerNote_->setText(plan.in_cluster_tls ? tr("Nodes authenticate each other with certificates.")
+                                                  : tr("Replication and election traffic is unencrypted."));
 }
 
 void ListenerForm::setReason(const QString& reason) {

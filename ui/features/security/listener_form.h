@@ -42,6 +42,7 @@ private:
     FormLayout* form_;
     Choice *certificate_, *reach_;
     QCheckBox* interBrokerTls_;
+    QLabel *reachNote_, *interBrokerNote_;
 };
 
 } // namespace ui

@@ -149,10 +149,13 @@ QLayout* NewClusterDialog::buildOptions() {
         *brokers, tr("Tiered storage"), "tieredStorage", tr("Moves old segments to a folder or to S3."),
         tr("Sets remote.log.storage.system.enable. You can also enable it later on the Storage page."));
     connect(addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
-                      tr("Enforces the storage per broker, as MSK does."), u"enforce_volume_size"_s),
+                      tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s),
             &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
     auto* row = new QHBoxLayout;
-    for (Card* card : {services, brokers}) row->addWidget(card, 1);
+    for (Card* card : {services, brokers}) {
+        card->body()->addStretch();
+        row->addWidget(card, 1);
+    }
     return row;
 }
 
