@@ -1,6 +1,7 @@
 // Starting, controlling and monitoring load generators in the window.
 
 #include "api/commands/topic_commands.h"
+#include "features/tables.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/widgets/banner.h"
@@ -178,7 +179,7 @@ private slots:
             .id = 1, .name = "billing", .plan = ordersConsumerPlan(), .read_again = 86, .written_twice = 3});
         f.settle();
         auto* page = f.window().centralWidget();
-        const QAbstractItemModel* model = page->findChild<ui::DataTable*>()->model();
+        const QAbstractItemModel* model = rig::tableNamed(*page, u"Load generators"_s)->model();
         for (const int column : {6, 7}) {
             const QString counter = model->headerData(column, Qt::Horizontal).toString().toLower() + u' ' +
                                     model->index(0, column).data().toString();
