@@ -89,7 +89,11 @@ void ChartView::redraw() {
         axis->setLabelsColor(c.textMuted);
         axis->setLinePenColor(c.line);
         axis->setGridLineColor(c.lineSoft);
-        axis->setTruncateLabels(axis->type() == QAbstractAxis::AxisTypeBarCategory);
+        // Qt Charts also truncates short names that would fit.
+        auto* names = qobject_cast<QBarCategoryAxis*>(axis);
+        axis->setTruncateLabels(names && std::ranges::any_of(names->categories(), [](const QString& name) {
+                                    return name.size() > 6;
+                                }));
         for (QAbstractSeries* series : made->series()) series->attachAxis(axis);
     }
     made->legend()->setVisible(made->series().size() > 1);

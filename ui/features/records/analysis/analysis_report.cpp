@@ -58,6 +58,7 @@ AnalysisReport::AnalysisReport(QWidget* parent) : QScrollArea(parent), counts_(n
     hotKeys_->table().setStretchColumn(hotKeyColumn);
     hotKeys_->table().setItemDelegateForColumn(hotShareColumn, new ShareDelegate(this));
     hotKeys_->table().sortByColumn(hotRecordsColumn, Qt::DescendingOrder);
+    hotKeys_->table().horizontalHeader()->setSortIndicatorShown(false);
     hotKeys_->onActivated([this](const QString& index) {
         const api::KeyStatistics& key = statistics_.hot_keys.at(index.toUInt());
         if (std::ssize(key.prefix) == key.size) emit keyActivated(key.prefix);
