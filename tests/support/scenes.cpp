@@ -315,6 +315,18 @@ std::vector<Scene> topicScenes() {
              f.find<QPushButton>("analyze")->click();
          }},
         {"topic-avro", [](Fixture& f) { avroTopic(f); }},
+        {"topic-avro-mismatch",
+         [](Fixture& f) {
+             avroTopic(f);
+             selectRow(f, 3);
+         }},
+        {"topic-avro-resend",
+         [](Fixture& f) {
+             ui::ClusterContext& cluster = avroTopic(f);
+             const api::Record plain{.value = base::Buffer::copy_of(base::as_bytes("{}"))};
+             ui::showDialog(cluster,
+                            new ui::SendManyDialog(cluster, u"orders"_s, std::vector(2, plain), &f.window()));
+         }},
         {"topic-avro-produce", produceWithSchema},
         {"topic-fields",
          [](Fixture& f) {

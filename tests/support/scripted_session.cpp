@@ -52,8 +52,9 @@ void encode_sample_values(const api::ResponseBody& response, api::RecordsRespons
     const auto encoder = api::to_encoder(*schema);
     if (!encoder) return;
     base::Rng rng(1);
-    for (api::Record& record : page.records)
-        if (auto value = encoder->encode_sample(rng)) record.value = base::Buffer::of(std::move(*value));
+    for (api::Record& record : page.records) // The producer of partition 3 does not use the schema.
+        if (auto value = encoder->encode_sample(rng); value && record.partition != 3)
+            record.value = base::Buffer::of(std::move(*value));
     page.schemas = {std::make_shared<serde::ResolvedSchema>(api::to_lookup(schema->schema.id, *schema))};
 }
 

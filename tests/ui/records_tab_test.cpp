@@ -247,7 +247,13 @@ private slots:
         tab.reopen();
         QCOMPARE(tab.scans().size(), std::size_t{2});
         tab.finish({rig::record(0, 1, "a", "b"), rig::record(3, 51, "c", "d")});
-        QCOMPARE(tab.tab.model().record(tab.tab.findChild<ui::DataTable*>()->currentRow()).offset, 1);
+        auto* table = tab.tab.findChild<ui::DataTable*>();
+        QCOMPARE(tab.tab.model().record(table->currentRow()).offset, 51); // The newest is selected again.
+        table->selectRow(1);
+        tab.grow(3, 53);
+        tab.reopen();
+        tab.finish({rig::record(0, 1, "a", "b"), rig::record(3, 51, "c", "d"), rig::record(3, 52, "e", "f")});
+        QCOMPARE(tab.tab.model().record(table->currentRow()).offset, 1); // The user's selection stays.
     }
 
     void a_reopened_search_is_kept_and_marked_as_old_unless_the_topic_was_recreated() {

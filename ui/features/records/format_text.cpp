@@ -38,10 +38,12 @@ QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header,
                            const serde::SchemaCache& schemas) {
     using Status = serde::SchemaLookup::Status;
     const auto frame = serde::parse_frame(bytes, header);
-    if (!frame || frame->framing == serde::Framing::avro_single_object)
-        return serde::Decoder().decode(bytes, maxCheckedTextBytes).json
-                   ? FormatText::tr("It is plain JSON without a schema ID.")
-                   : FormatText::tr("It has no schema ID.");
+    if (!frame || frame->framing == serde::Framing::avro_single_object) {
+        const bool isJson =
+            serde::Decoder(Format::json).decode(bytes, maxCheckedTextBytes).tree().has_value();
+        return isJson ? FormatText::tr("It is plain JSON without a schema ID.")
+                      : FormatText::tr("It has no schema ID.");
+    }
     const serde::ResolvedSchemaPtr found = schemas.find(frame->id);
     const QString id = qt(serde::schema_id_text(frame->id));
     if (found && (found->status == Status::not_found || found->status == Status::no_registry))

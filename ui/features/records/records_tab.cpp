@@ -222,6 +222,8 @@ void RecordsTab::resizeEvent(QResizeEvent* event) {
     histogram_->setHasRoom(height() > fontMetrics().lineSpacing() * 30);
     // If the tab is short, show the record detail beside the table instead of below it.
     const bool beside = height() < fontMetrics().lineSpacing() * 25;
+    // The value needs the width more than the size does.
+    table_->setColumnHidden(RecordsModel::size, beside && width() < fontMetrics().averageCharWidth() * 150);
     if (beside == (splitter_->orientation() == Qt::Horizontal)) return;
     detail_->setNarrow(beside);
     splitter_->setOrientation(beside ? Qt::Horizontal : Qt::Vertical);
