@@ -1,5 +1,6 @@
 #include "kafka/broker/clients.h"
 
+#include "api/analysis/internal.h"
 #include "io/net/connection.h"
 #include "io/net/faults/links.h"
 #include "kafka/metadata/image.h"
@@ -159,8 +160,10 @@ std::vector<api::ClientTraffic> Clients::report(base::Instant now) {
             static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(client->wait).count());
         use.throttled_by = client->throttling_quota;
     }
-    const auto traffic = [](const api::ClientTraffic& use) { return use.bytes_in_rate + use.bytes_out_rate; };
-    std::ranges::stable_sort(all, std::greater(), traffic);
+    // The services have so many clients that they would leave no room for a user's idle one.
+    std::ranges::stable_sort(all, std::greater(), [](const api::ClientTraffic& use) {
+        return std::pair(!api::is_internal_client(use.client_id), use.bytes_in_rate + use.bytes_out_rate);
+    });
     if (all.size() > api::BrokerRow::max_clients) all.resize(api::BrokerRow::max_clients);
     return all;
 }
