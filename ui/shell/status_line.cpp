@@ -75,6 +75,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     connect(&style::Theme::instance(), &style::Theme::changed, this, &StatusLine::updateHealth);
     bar.addWidget(health_);
     summary_ = new QLabel(&bar);
+    summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     clock_ = new QLabel(&bar);
     summary_->setFont(style::font(style::Text::caption));
     clock_->setFont(style::font(style::Text::caption));
@@ -157,7 +158,12 @@ void StatusLine::update() {
     if (cluster_)
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;
-    summary_->setText(parts.join(u" · "_s));
+    const auto line = [&parts] { return parts.join(u" · "_s); };
+    summary_->setToolTip(line());
+    while (summary_->isVisible() && parts.size() > 1 &&
+           summary_->fontMetrics().horizontalAdvance(line()) > summary_->width())
+        parts.removeLast();
+    summary_->setText(line());
 }
 
 void StatusLine::updateClockAndUsage() {

@@ -75,6 +75,9 @@ void TopBar::setBreadcrumb(ClusterContext* cluster, const QString& name, const Q
     }
     name_->setText(name);
     breadcrumbLabel_->setText(crumbs.isEmpty() ? QString() : u"›  "_s + crumbs.join(u"  ›  "_s));
+    // The cluster's name gives way first, because the sidebar also shows it.
+    breadcrumbLabel_->setMinimumWidth(0);
+    breadcrumbLabel_->setMinimumWidth(std::min(breadcrumbLabel_->sizeHint().width(), 130));
     update();
 }
 

@@ -336,9 +336,12 @@ ClientHealthText textOf(const api::ClientHealth& health) {
     switch (health.cause) {
     case api::ClientCause::none:
         break;
-    case api::ClientCause::denied:
+    case api::ClientCause::denied: {
         if (!health.denial) break;
-        return {Problems::tr("Denied"), denialMessage(*health.denial), denialRemedy(*health.denial)};
+        api::AccessRefused denial = *health.denial;
+        denial.client_id.clear(); // The caller names the client.
+        return {Problems::tr("Denied"), denialMessage(denial), denialRemedy(*health.denial)};
+    }
     case api::ClientCause::errors:
         return {Problems::tr("Errors"),
                 Problems::tr("requests for topic %1 fail with %2").arg(topic, qt(kafka::name(health.error))),

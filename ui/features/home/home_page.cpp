@@ -66,9 +66,8 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
         return t.known ? format::number(count) : QString(format::none);
     };
     strip.set(topics, figure(t.topics), {});
-    strip.set(partitions, figure(t.partitions),
-              t.replicas > t.partitions ? HomePage::tr("%1 replicas").arg(format::number(t.replicas))
-                                        : QString());
+    strip.set(partitions, figure(t.partitions), {}, style::Tone::normal,
+              HomePage::tr("%1 replicas").arg(format::number(t.replicas)));
     strip.set(records, t.known ? format::shortNumber(static_cast<double>(t.records)) : QString(format::none),
               {}, style::Tone::normal,
               HomePage::tr("%1 records: high watermark minus log start offset, summed over partitions. An "
