@@ -55,6 +55,7 @@ public:
 
     /// Returns the number of texts that cannot be read and of controls that are not accessible.
     int takeAll() {
+        window_.panel().reset();
         for (const ui::Location& page : pagesOf(reference_)) {
             if (!isWanted(page.page)) continue;
             window_.navigator().go(page);
@@ -65,8 +66,8 @@ public:
             if (!isWanted(u"panel-"_s + tab->id)) continue;
             ui::showPanelTab(&window_, tab->id);
             save(u"panel-"_s + tab->id);
-            window_.panel().toggle();
         }
+        window_.panel().reset();
         for (const ui::ActionInfo& action : window_.registry().actions()) {
             const QString name = u"action-"_s + action.id;
             if (!isWanted(name) || !action.title.endsWith(u'…') || !action.appliesTo(&reference_.cluster()) ||
@@ -133,19 +134,12 @@ private:
     }
 
     void save(const QString& name) {
-        using Mode = ui::style::Theme::Mode;
-        observeFor(600ms);
-        // Changing the theme is slow, so each picture starts with the theme that the last one ended with.
-        const bool wasDark = std::exchange(isDark_, !isDark_);
-        for (const bool dark : {wasDark, !wasDark}) {
-            ui::style::Theme::instance().setMode(dark ? Mode::dark : Mode::light);
-            for (const QSize size : {QSize(1440, 900), QSize(1100, 700)}) {
-                window_.resize(size);
-                observeFor(150ms);
-                const QString file =
-                    u"%1_%2_%3.png"_s.arg(name, dark ? u"dark"_s : u"light"_s).arg(size.width());
-                support::pictureOf(window_).save(folder_.filePath(file), "PNG", 85);
-            }
+        observeFor(400ms);
+        for (const QSize size : {QSize(1440, 900), QSize(1100, 700)}) {
+            window_.resize(size);
+            observeFor(150ms);
+            const QString file = u"%1_%2.png"_s.arg(name).arg(size.width());
+            support::pictureOf(window_).save(folder_.filePath(file), "PNG", 85);
         }
         QWidget* dialog = support::dialogOver(window_);
         QWidget& front = dialog ? *dialog : window_;
@@ -161,7 +155,6 @@ private:
     QStringList prefixes_;
     std::set<const QTabBar*> visitedTabs_;
     std::set<QString> dialogTitles_;
-    bool isDark_ = false;
     int defects_ = 0;
 };
 
@@ -191,8 +184,7 @@ void benchmark(support::ReferenceWindow& reference) {
         observeFor(3s);
         qInfo("%-14s opens in %3lld ms", qPrintable(page.page), openMs);
     }
-    qInfo("Event-loop gap: p99 %lld ms, worst %lld ms", qint64{gapsMs.percentile(0.99)},
-          qint64{gapsMs.percentile(1)});
+    qInfo("Event-loop gap: p99 %.0f ms, worst %.0f ms", gapsMs.percentile(0.99), gapsMs.percentile(1));
     reference.cluster().go(u"home"_s);
     for (const char* command : {"resume", "pause"}) {
         reference.tellClients(command);
@@ -217,9 +209,18 @@ int main(int argc, char** argv) try {
     support::ReferenceWindow reference;
     qInfo("The reference cluster runs in %s", qPrintable(reference.cluster().dataDir()));
     if (args.size() == 1) return QApplication::exec();
-    if (takesPictures) return Pictures(reference, args.at(2), args.mid(3)).takeAll() == 0 ? 0 : 1;
-    benchmark(reference);
-    return 0;
+    if (!takesPictures) {
+        benchmark(reference);
+        return 0;
+    }
+    int defects = 0;
+    using Mode = ui::style::Theme::Mode;
+    for (const Mode mode : {Mode::light, Mode::dark}) {
+        ui::style::Theme::instance().setMode(mode);
+        const QString folder = args.at(2) + (mode == Mode::dark ? u"/dark"_s : u"/light"_s);
+        defects += Pictures(reference, folder, args.mid(3)).takeAll();
+    }
+    return defects == 0 ? 0 : 1;
 } catch (const std::runtime_error& error) {
     qWarning("%s", error.what());
     return 1;
