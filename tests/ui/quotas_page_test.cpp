@@ -62,7 +62,7 @@ private slots:
     void the_page_is_empty_without_quotas() {
         QuotasPageFixture rig;
         rig.respondWith({});
-        const auto* empty = rig.page.findChild<ui::EmptyState*>();
+        const auto* empty = &rig.page.findChild<ui::TableCard*>(u"quotas"_s)->empty();
         QVERIFY(empty->isVisible());
         QVERIFY(!rig::button(rig.page, u"Remove"_s)->isEnabled());
         QCOMPARE(rig::button(rig.page, u"Remove"_s)->toolTip(), u"Select a quota first."_s);

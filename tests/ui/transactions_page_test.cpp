@@ -141,7 +141,7 @@ private slots:
     void the_empty_state_explains_how_to_start_a_transaction() {
         TransactionsPageFixture rig;
         rig.respondWith({});
-        const auto* empty = rig.page.findChild<ui::EmptyState*>();
+        const auto* empty = &rig.page.findChild<ui::TableCard*>(u"transactions"_s)->empty();
         QVERIFY(empty->isVisible());
         bool hasLabel = false;
         for (const QLabel* label : empty->findChildren<QLabel*>())

@@ -45,6 +45,7 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
     empty_->setObjectName(u"connectState"_s);
     column->addWidget(card, 1);
     column->addWidget(content_ = new QWidget(this), 1);
+    filter_ = new FilterEdit(tr("Filter connectors"), this);
     table_ = new TableCard(u"connectorList"_s, tr("Connectors"),
                            {{tr("Name")},
                             {tr("Health")},
@@ -54,7 +55,7 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
                             {tr("Rate"), true},
                             {tr("Lag"), true}},
                            this);
-    table_->setFilter(filter_ = new FilterEdit(tr("Filter connectors"), this));
+    table_->setFilter(filter_);
     detail_ = new ConnectorDetail(cluster, this);
     QVBoxLayout* rows = beginColumn(content_);
     rows->addLayout(filterBar(filter_));

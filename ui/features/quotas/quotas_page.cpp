@@ -40,7 +40,8 @@ void QuotasPage::buildTables() {
         {{tr("Client")}, {tr("Broker"), true}, {tr("Quota")}, {tr("Throttle time"), true}}, this);
     throttled_->showTitle();
     throttled_->empty().offer(u"check"_s, {}, tr("No client is throttled."));
-    connect(list_, &TableCard::selectionChanged, this, &QuotasPage::refreshActions);
+    connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &QuotasPage::refreshActions);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     connect(&list_->table(), &DataTable::deleteRequested, remove_, &QPushButton::click);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {

@@ -48,22 +48,22 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
 }
 
 QVBoxLayout* SchemasPage::buildHeader() {
-    filter_ = new FilterEdit(tr("Filter subjects"), this);
-    filter_->setObjectName(u"subjectFilter"_s);
-    showDeleted_ = new QCheckBox(tr("Show deleted"), this);
-    showDeleted_->setObjectName(u"showDeletedSchemas"_s);
-    infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
-                        [this] { openInferDialog(cluster_, window()); });
-    register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
-                                  [this] { SchemaEditor::start(cluster_, window(), {}); });
     switch_ = new FeatureSwitch(tr("Enable Schema Registry"), "enableSchemaRegistry",
                                 u"schema.registry.url"_s, this);
     switch_->toggle()->setToolTip(tr("The schemas are kept while the registry is off"));
     switch_->toggle()->setVisible(!cluster_.isExternal());
     connect(switch_, &FeatureSwitch::requested, this,
             [this](bool on) { submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_); });
+    register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
+                                  [this] { SchemaEditor::start(cluster_, window(), {}); });
+    filter_ = new FilterEdit(tr("Filter subjects"), this);
+    filter_->setObjectName(u"subjectFilter"_s);
+    showDeleted_ = new QCheckBox(tr("Show deleted"), this);
+    showDeleted_->setObjectName(u"showDeletedSchemas"_s);
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"globalSchemaSettings"_s);
+    infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
+                        [this] { openInferDialog(cluster_, window()); });
     QVBoxLayout* column = beginPage(this, tr("Schemas"), {switch_}, {register_});
     column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
     column->addWidget(banner_ = new Banner(this));

@@ -64,7 +64,8 @@ void TransactionsPage::buildTables() {
                                 this);
     partitions_->showTitle();
     for (TableCard* card : {list_, partitions_}) card->table().setTextElideMode(Qt::ElideMiddle);
-    connect(list_, &TableCard::selectionChanged, this, &TransactionsPage::refreshCurrent);
+    connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &TransactionsPage::refreshCurrent);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (const api::Transaction* it = current())
             QGuiApplication::clipboard()->setText(isHanging(*it) ? QString::number(it->producer_id)
