@@ -88,13 +88,20 @@ private slots:
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Space);
         QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
     }
-    void tab_reaches_cancel_after_the_fields_and_enter_presses_it() {
+    void tab_reaches_the_buttons_after_the_fields_and_enter_presses_the_focused_one() {
         FrameFixture f;
         f.name->setText(u"orders"_s);
         QTest::keyClick(f.name, Qt::Key_Tab);
-        QVERIFY(f.dialog.dismissButton()->hasFocus());
+        QVERIFY(qobject_cast<QDialogButtonBox*>(f.dialog.focusWidget()->parent()));
+        f.dialog.dismissButton()->setFocus();
         QTest::keyClick(f.dialog.dismissButton(), Qt::Key_Return);
         QVERIFY(f.sent<api::DeleteTopic>().empty() && !f.dialog.isVisible());
+    }
+    void enter_does_not_press_the_button_to_which_it_moved_the_focus() {
+        FrameFixture f;
+        connect(f.name, &QLineEdit::returnPressed, f.name, [&f] { f.dialog.dismissButton()->setFocus(); });
+        QTest::keyClick(f.name, Qt::Key_Return);
+        QVERIFY(f.dialog.isVisible());
     }
     void a_hidden_button_stays_hidden() {
         ui::DialogFrame dialog(u"Title"_s, {}, nullptr);

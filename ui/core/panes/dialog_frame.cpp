@@ -228,8 +228,9 @@ void DialogFrame::completeLayout() {
     ensurePolished();
     // QDialogButtonBox shows all its buttons when its style is set again.
     for (QWidget* button : hidden) button->hide();
-    // keyPressEvent() decides what Enter presses.
-    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
+    // Enter presses an auto-default button that has the focus. The submit button can become dangerous later.
+    for (QPushButton* button : findChildren<QPushButton*>())
+        button->setAutoDefault(button != submit_ && button->property("kind") != u"danger"_s);
     setEnterButton(enterButton_);
     validate();
     QWidget* first = nextInFocusChain();
@@ -270,11 +271,9 @@ bool DialogFrame::event(QEvent* event) {
 void DialogFrame::keyPressEvent(QKeyEvent* event) {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!isEnter || (event->modifiers() & ~Qt::KeypadModifier)) return QDialog::keyPressEvent(event);
-    auto* button = qobject_cast<QPushButton*>(focusWidget());
-    if (button && button->property("kind") == u"danger"_s) return;
-    if (!button) button = enterButton_;
-    if (!button || button->isHidden()) return;
-    button == submit_ ? submit() : button->click();
+    // A button with the focus either refused the key, or got the focus from the field that handled it.
+    if (qobject_cast<QPushButton*>(focusWidget()) || !enterButton_ || enterButton_->isHidden()) return;
+    enterButton_ == submit_ ? submit() : enterButton_->click();
 }
 
 DialogFrame* confirmAction(ClusterContext& cluster, QWidget* owner, const QString& title,

@@ -57,7 +57,7 @@ QSpinBox* FormLayout::addNumber(const QString& label, std::pair<int, int> range,
     auto* box = new QSpinBox;
     box->setRange(range.first, range.second);
     box->setValue(value);
-    box->setStepType(QAbstractSpinBox::AdaptiveDecimalStepType);
+    if (range.second > 100'000) box->setStepType(QAbstractSpinBox::AdaptiveDecimalStepType);
     box->setSuffix(suffix);
     box->setSpecialValueText(special);
     return add(label, box);
