@@ -287,9 +287,11 @@ class Firehose(unittest.TestCase):
         ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0s', '--newline')
         self.put('cli', b'a')
         until(lambda: 'Create the bucket' in ctl('describe', 'cli'), 'the fix')
+        self.assertIn('0 delivered, 1 failed', ctl('describe', 'cli'))
         self.upstream.buckets['cli'] = {}
         self.await_content('cli', b'a\n')
         until(lambda: json.loads(ctl('describe', 'cli', '--output', 'json'))['deliveredRecords'] == 1, 'the count')
+        self.assertIn('1 delivered, 0 failed', ctl('describe', 'cli'))
         self.assertIn('s3://cli/p/', ctl('list'))
         self.assertIn('no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1))
         ctl('delete', 'cli')
