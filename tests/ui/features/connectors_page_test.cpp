@@ -45,6 +45,7 @@ struct ConnectorsFixture : rig::PageFixture {
     }
     void enter(const char* field, const QString& text) {
         QVERIFY2(isShown(field), field);
+        find<QLineEdit>(field)->setFocus();
         find<QLineEdit>(field)->setText(text);
         QTest::keyClick(find<QLineEdit>(field), Qt::Key_Return);
         settle();
@@ -145,10 +146,11 @@ private slots:
         QCOMPARE(offered(), u"MySQL source|TicketSourceConnector source|OpenSearch sink|Snowflake sink"_s);
         QVERIFY(f.says("Installed") && f.says("Download, 170") && !f.isShown("saveConnector"));
         QWidget* editor = f.find<QDialog>("connectorEditor");
+        QVERIFY(QTest::qWaitForWindowActive(editor));
         QTest::keyClicks(editor->focusWidget(), u"sink"_s);
         f.settle();
         QCOMPARE(offered(), u"OpenSearch sink|Snowflake sink"_s);
-        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down, Qt::Key_Return})
+        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
             QTest::keyClick(editor->focusWidget(), key);
         QCOMPARE(f.script.count<api::InstallPlugin>(), 0);
         f.click("confirmInstall");

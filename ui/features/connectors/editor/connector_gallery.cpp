@@ -92,8 +92,8 @@ ConnectorGallery::ConnectorGallery(ClusterContext& cluster, ConnectorDraft& draf
     const auto focusFirstCard = [this] {
         if (QAbstractButton* first = cards_.buttons().value(0)) first->setFocus(Qt::TabFocusReason);
     };
-    connect(search_, &QLineEdit::returnPressed, this, [this, focusFirstCard] {
-        cards_.buttons().size() == 1 ? cards_.buttons().constFirst()->click() : focusFirstCard();
+    connect(search_, &QLineEdit::returnPressed, this, [this] {
+        if (cards_.buttons().size() == 1) cards_.buttons().constFirst()->click();
     });
     new QShortcut(Qt::Key_Down, search_, this, focusFirstCard, Qt::WidgetShortcut);
     connect(&draft, &ConnectorDraft::pluginsLoaded, this, &ConnectorGallery::updateOffers);
