@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Checks the health of real clients, and that planned work raises no warning."""
+import concurrent.futures
 import json
 import shutil
 import threading
@@ -118,15 +119,15 @@ class ClientHealth(HealthCase):
 class PlannedWork(HealthCase):
     def warnings_during(self, *command):
         """Runs the command, and returns the problems and client states other than notices that appeared meanwhile."""
-        work = threading.Thread(target=self.server.ctl, args=command)
-        work.start()
+        work = self.enterContext(concurrent.futures.ThreadPoolExecutor()).submit(self.server.ctl, *command)
         found = set()
 
         def is_done():
             found.update(it['kind'] for it in status(self.folder)['problems'] if it['severity'] != 'info')
             found.update(filter(None, [self.health('shop').get('cause')]))
-            return not work.is_alive()
+            return work.done()
         until(is_done, command, 180)
+        work.result()
         return found
 
     def restart_with_records_in_flight(self, acks):
@@ -173,6 +174,7 @@ class PlannedWork(HealthCase):
 
     def test_a_restart_after_kill_9_shows_no_unclean_election(self):
         killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
+        self.addCleanup(killed.log.close)
         killed.ctl('topic', 'create', 'orders:6', 'lone:3:1')
         killed.ctl('produce', 'orders', stdin='kept')
         killed.kill()
@@ -183,6 +185,7 @@ class PlannedWork(HealthCase):
 
     def test_a_replica_that_was_behind_at_kill_9_is_an_unclean_leader(self):
         killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
+        self.addCleanup(killed.log.close)
         killed.ctl('topic', 'create', 'pair:1:2', '--config', 'min.insync.replicas=1')
         first, second = json.loads(killed.ctl('topic', 'describe', 'pair', '-o', 'json'))[0]['partition_details'][0]['replicas']
         killed.ctl('broker', 'stop', second)
