@@ -212,7 +212,12 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     });
     connect(&bridge, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge, &SessionBridge::applicationsChanged, this, soon);
-    connect(&Health::of(bridge), &Health::changed, this, soon);
+    // The headline changes together with the banner and the sidebar.
+    connect(&Health::of(bridge), &Health::changed, this, [this, soon, shown = api::Verdict()]() mutable {
+        const api::Verdict verdict = Health::of(cluster_.bridge()).summary().verdict;
+        if (std::exchange(shown, verdict) != verdict) refreshTotals();
+        soon();
+    });
     connect(&bridge, &SessionBridge::topicsChanged, this, [this] {
         refreshTotals();
         refreshNextStep();

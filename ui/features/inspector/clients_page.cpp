@@ -6,6 +6,8 @@
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/state_labels.h"
 
+#include <QDateTime>
+
 namespace ui {
 
 using namespace Qt::StringLiterals;
@@ -169,8 +171,11 @@ void ClientsPage::showDetail() {
     const api::ClientHealth& health = selected_.health;
     const ClientHealthText text = textOf(health);
     const bool isUnhealthy = health.state > api::ClientState::healthy;
-    detail_->setHeading(clientTitle(selected_.name.id),
-                        isUnhealthy ? tr("since %1").arg(format::absoluteTime(health.since_ms)) : QString());
+    detail_->setHeading(
+        clientTitle(selected_.name.id),
+        isUnhealthy
+            ? tr("began %1").arg(format::relativeTime(health.since_ms, QDateTime::currentMSecsSinceEpoch()))
+            : QString());
     detail_->setStatus(!isUnhealthy                                ? text.label
                        : health.state == api::ClientState::failing ? tr("Failing")
                                                                    : tr("Degraded"),

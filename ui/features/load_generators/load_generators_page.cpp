@@ -1,6 +1,8 @@
 #include "ui/features/load_generators/load_generators_page.h"
 
 #include "api/analysis/progress.h"
+#include "ui/core/bridge/health.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/load_generators/load_generator_actions.h"
@@ -13,6 +15,21 @@
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+LineCell generatorStateCell(SessionBridge& bridge, const api::LoadGeneratorRow& row) {
+    const api::Client* client = Health::of(bridge).unhealthyClient(row.name);
+    if (client && row.state <= api::LoadGeneratorState::running) {
+        const ClientHealthText text = textOf(client->health);
+        return pillCell(text.label, stateColors(client->health.state), text.cause);
+    }
+    return api::is_stuck(bridge.rows(), row)
+               ? pillCell(LoadGeneratorsPage::tr("no response"), style::colors().warning)
+               : pillCell(displayName(row.state), stateColors(row.state));
+}
+
+} // namespace
 
 LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster) {
@@ -99,9 +116,7 @@ void LoadGeneratorsPage::refresh() {
             {QString::number(key.id),
              {{qt(row.name), {}, {}},
               {generatorWorkloadText(row), {}, generatorSettingsText(row)},
-              api::is_stuck(cluster_.bridge().rows(), row)
-                  ? pillCell(tr("no response"), style::colors().warning)
-                  : pillCell(displayName(row.state), stateColors(row.state)),
+              generatorStateCell(cluster_.bridge(), row),
               {format::number(std::llround(row.rate)), row.rate, {}},
               time(row.p99_us, latency),
               countCell(api::lag_of(cluster_.bridge().rows(), row),
