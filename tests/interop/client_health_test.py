@@ -3,6 +3,7 @@
 import concurrent.futures
 import json
 import shutil
+import subprocess
 import threading
 import unittest
 
@@ -10,7 +11,7 @@ import confluent_kafka
 
 import fault_harness
 from control_test import status
-from server import Folder, Server
+from server import CTL, Folder, Server
 from waiting import until, until_equal
 
 
@@ -105,6 +106,23 @@ class ClientHealth(HealthCase):
         self.server.ctl('az', 'heal', az)
         self.await_health('shop', 'healthy')
 
+    def test_a_slow_consumer_lags_and_a_fast_one_does_not(self):
+        self.serve()
+        self.server.ctl('topic', 'create', 'orders:3')
+        self.write('shop', 'orders', pause=0.01)
+        slow, fast = (confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'client.id': name, 'group.id': name,
+                                                'auto.offset.reset': 'earliest'}) for name in ('slow', 'fast'))
+        for consumer in slow, fast:
+            consumer.subscribe(['orders'])
+            self.addCleanup(consumer.close)
+
+        def cause_after_a_poll():
+            slow.consume(3, 0)
+            fast.consume(10_000, 0)
+            return self.health('slow').get('cause')
+        until_equal(cause_after_a_poll, 'lag_growing')
+        self.assertEqual((self.health('slow')['group'], self.health('fast')['state']), ('slow', 'healthy'))
+
     def test_a_wrong_password_and_a_missing_topic_are_named(self):
         self.serve('--listeners', 'plaintext,sasl_plaintext')
         self.server.ctl('user', 'add', 'alice')
@@ -166,7 +184,8 @@ class PlannedWork(HealthCase):
         first, second = described()['partition_details'][0]['replicas']
         target = 6 - first - second
         self.server.ctl('broker', 'stop', target)
-        self.server.ctl('reassign', 'orders', '0', f'{first},{target}')
+        move = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.folder, 'reassign', 'orders', '0', f'{first},{target}']))
+        self.addCleanup(move.kill)  # It waits for the stopped broker.
         until(lambda: len(described()['partition_details'][0]['replicas']) == 3, 'the move')
         self.assertEqual((described()['under_replicated'], status(self.folder)['partitions']['under_replicated']), (0, 0))
         self.server.ctl('broker', 'stop', second)
