@@ -318,7 +318,7 @@ std::vector<Scene> topicScenes() {
         {"topic-avro-mismatch",
          [](Fixture& f) {
              avroTopic(f);
-             selectRow(f, 3);
+             selectRow(f, 9);
          }},
         {"topic-avro-resend",
          [](Fixture& f) {
