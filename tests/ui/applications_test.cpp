@@ -161,7 +161,7 @@ private slots:
         f.session().tick();
         f.settle();
         auto* page = f.window().centralWidget();
-        auto* table = &page->findChild<ui::TableCard*>(u"applications"_s)->table();
+        auto* table = rig::tableNamed(*page, u"Load generators"_s);
         QCOMPARE(table->model()->rowCount(), 3);
         QVERIFY(f.visibleText(page).contains(u"acknowledged 300"_s));
         QVERIFY(f.visibleText(page).contains(u"No client errors"_s));
@@ -234,4 +234,3 @@ private slots:
 
 RIPARIUM_TEST(ApplicationsTest)
 #include "applications_test.moc"
-#include "ui/core/widgets/table_card.h"
