@@ -74,18 +74,17 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     GroupLags& lags = GroupLags::of(bridge);
     lags.update(now);
     std::map<std::string, FlowGroup> all;
-    const auto add = [&](const std::string& id, int members, const std::vector<api::GroupOffset>& offsets) {
-        FlowGroup& group = all[id] = {.members = members, .isLagRising = isLagRising(lags.find(id))};
-        for (const api::GroupOffset& place : offsets)
+    for (const auto& [key, row] : bridge.groups()) {
+        FlowGroup& group =
+            all[row.id] = {.members = row.members, .isLagRising = isLagRising(lags.find(row.id))};
+        for (const api::GroupOffset& place : row.offsets)
             if (!group.topics.contains(place.topic))
                 group.topics[place.topic] = {
-                    knowsLag ? api::lag_of(bridge.rows(), offsets, place.topic) : std::nullopt,
-                    lags.commitRates().rate(id, place.topic, windowSeconds_ * qint64{1000}, now)};
-    };
-    for (const auto& [key, row] : bridge.groups()) add(key.id, row.members, row.offsets);
+                    knowsLag ? api::lag_of(bridge.rows(), row.offsets, place.topic) : std::nullopt,
+                    lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now)};
+    }
     for (const api::Group& described : groups_.groups) {
-        if (!all.contains(described.id))
-            add(described.id, static_cast<int>(described.members.size()), described.offsets);
+        if (!all.contains(described.id)) continue;
         FlowGroup& group = all[described.id];
         group.isShareGroup = described.type == "share";
         for (const api::GroupMember& member : described.members) {
