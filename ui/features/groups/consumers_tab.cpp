@@ -3,35 +3,11 @@
 #include "api/analysis/progress.h"
 #include "ui/features/groups/group_page_text.h"
 
-#include <algorithm>
 #include <set>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// The part of a consumer group that concerns one topic.
-struct TopicConsumption {
-    qint64 members = 0;
-    std::set<std::int32_t> partitions; ///< Assigned or committed.
-};
-
-TopicConsumption consumptionOf(const api::Group& group, const std::string& topic) {
-    TopicConsumption found;
-    for (const api::GroupMember& member : group.members) {
-        if (std::ranges::count(member.partitions, topic, &api::GroupMember::Partition::topic) > 0)
-            ++found.members;
-        for (const auto& assigned : member.partitions)
-            if (assigned.topic == topic) found.partitions.insert(assigned.partition);
-    }
-    for (const api::GroupOffset& committed : group.offsets)
-        if (committed.topic == topic) found.partitions.insert(committed.partition);
-    return found;
-}
-
-} // namespace
 
 ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidget* parent)
     : QWidget(parent), cluster_(cluster), topic_(topic.toStdString()),
@@ -53,15 +29,24 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
 void ConsumersTab::refresh() {
     std::vector<Line> lines;
     for (const api::Group& group : groups_) {
-        const TopicConsumption it = consumptionOf(group, topic_);
-        if (it.partitions.empty()) continue;
+        std::set<std::string_view> members;
+        std::set<std::int32_t> partitions;
+        for (const api::GroupMember& member : group.members)
+            for (const auto& assigned : member.partitions) {
+                if (assigned.topic != topic_) continue;
+                members.insert(member.id);
+                partitions.insert(assigned.partition);
+            }
+        for (const api::GroupOffset& committed : group.offsets)
+            if (committed.topic == topic_) partitions.insert(committed.partition);
+        if (partitions.empty()) continue;
         lines.push_back(
             {qt(group.id),
              {{qt(group.id)},
               pillCell(groupStateText(group.state), groupStateColors(group.state),
                        groupStateHelp(group.state)),
-              countCell(it.members, tr("Members that are assigned partitions of this topic")),
-              countCell(std::ssize(it.partitions), tr("Partitions with a member or a committed offset")),
+              countCell(std::ssize(members), tr("Members that are assigned partitions of this topic")),
+              countCell(std::ssize(partitions), tr("Partitions with a member or a committed offset")),
               countCell(api::lag_of(cluster_.bridge().rows(), group.offsets, topic_),
                         tr("Records of this topic that the group has not consumed yet"))}});
     }
