@@ -219,7 +219,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         soon();
     });
     connect(&bridge, &SessionBridge::topicsChanged, this, [this] {
-        refreshTotals();
+        if (isVisible()) refreshTotals();
         refreshNextStep();
     });
 
