@@ -7,6 +7,7 @@
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/features/canvas/load_generator_chips.h"
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/load_generators/start_dialog.h"
