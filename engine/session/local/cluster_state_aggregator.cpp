@@ -327,8 +327,12 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
 /// Restores the state that the previous run saved for this partition.
 void ClusterStateAggregator::restore_partition(Topic& topic, std::size_t index,
                                                const node::TopicReport::Partition& first) {
-    topic.evidence[index].in_sync_at_start = first.isr;
-    std::ranges::copy(first.eligible, std::back_inserter(topic.evidence[index].in_sync_at_start));
+    // A partition that appears while a broker is online was created in this run.
+    const auto is_online = [](const auto& it) { return it.second.reported_state == api::NodeState::online; };
+    if (std::ranges::none_of(brokers_, is_online)) {
+        topic.evidence[index].in_sync_at_start = first.isr;
+        std::ranges::copy(first.eligible, std::back_inserter(topic.evidence[index].in_sync_at_start));
+    }
     const auto found = previous_run_.find({topic.row.id, static_cast<std::int32_t>(index)});
     if (found == previous_run_.end()) return;
     const PartitionLossState& entry = found->second;
