@@ -158,7 +158,7 @@ void StoragePage::chooseStore() {
     storeDialog_ = dialog;
     auto* fields =
         dialog->form().addWide(new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog));
-    dialog->form().addRule(fields, [fields] { return fields->problem(); });
+    dialog->addRule([fields] { return fields->problem(); });
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
     dialog->openWithAction(cluster_, store ? tr("Save") : tr("Enable"),
                            [=, this] { enable(fields->config(), dialog->beginWork()); });

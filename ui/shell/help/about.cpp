@@ -2,6 +2,7 @@
 
 #include "libraries.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/layouts.h"
@@ -22,11 +23,10 @@ struct About {
 void showAbout(QWidget* over) {
     auto* dialog = withName(new DialogFrame(About::tr("About Riparium"), {}, over), "about");
     auto* icon = new QLabel(dialog);
-    icon->setPixmap(style::applicationIcon().pixmap(64, 64));
+    icon->setPixmap(style::applicationIcon().pixmap(40, 40));
     auto* title = makeLabel(u"Riparium %1"_s.arg(QCoreApplication::applicationVersion()), dialog,
                             style::Text::headline);
-    dialog->body().addWidget(icon);
-    dialog->body().addWidget(title);
+    dialog->body().addLayout(lineOf({icon, title}, {}));
     dialog->addText(
         About::tr("A multi-AZ, Kafka-compatible cluster that runs in this process. Any Kafka "
                   "client on this machine can connect to it.\n\nFree software: GNU General Public "
