@@ -91,6 +91,12 @@ ui::ClusterContext& avroTopic(Fixture& f) {
     return cluster;
 }
 
+void resendWithoutSchema(Fixture& f) {
+    ui::ClusterContext& cluster = avroTopic(f);
+    const api::Record plain{.value = base::Buffer::copy_of(base::as_bytes("{}"))};
+    ui::showDialog(cluster, new ui::SendManyDialog(cluster, u"orders"_s, std::vector(2, plain), &f.window()));
+}
+
 void produceWithSchema(Fixture& f) {
     avroTopic(f).run(u"produce.show"_s);
     settle(f);
@@ -320,13 +326,7 @@ std::vector<Scene> topicScenes() {
              avroTopic(f);
              selectRow(f, 9);
          }},
-        {"topic-avro-resend",
-         [](Fixture& f) {
-             ui::ClusterContext& cluster = avroTopic(f);
-             const api::Record plain{.value = base::Buffer::copy_of(base::as_bytes("{}"))};
-             ui::showDialog(cluster,
-                            new ui::SendManyDialog(cluster, u"orders"_s, std::vector(2, plain), &f.window()));
-         }},
+        {"topic-avro-resend", resendWithoutSchema},
         {"topic-avro-produce", produceWithSchema},
         {"topic-fields",
          [](Fixture& f) {
