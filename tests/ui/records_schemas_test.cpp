@@ -40,9 +40,10 @@ class RecordsSchemasTest : public QObject {
     const api::Failed absent{base::Error(base::ErrorCategory::not_found, "No such subject.")};
     const api::Failed outage{base::Error(base::ErrorCategory::network, "Connection refused.")};
 
-    static void addRegistry(rig::Context& context) {
+    static void addRegistry(rig::Context& context,
+                            api::SchemaRegistryRow::Kind kind = api::SchemaRegistryRow::Kind::confluent) {
         api::ClusterRow row = context.cluster->bridge().cluster();
-        row.features.edit<api::SchemaRegistryRow>().kind = api::SchemaRegistryRow::Kind::confluent;
+        row.features.edit<api::SchemaRegistryRow>().kind = kind;
         row.capabilities.local_cluster = false;
         context.session->next.cluster = row;
         context.drain();
@@ -176,6 +177,16 @@ private slots:
         edit.show();
         const auto lookups = context.sent<api::GetSchema>().size();
         QTRY_VERIFY_WITH_TIMEOUT(context.sent<api::GetSchema>().size() > lookups, 30'000);
+    }
+    void the_format_follows_a_glue_schema_that_is_named_after_the_topic() {
+        rig::Context context;
+        addRegistry(context, api::SchemaRegistryRow::Kind::glue);
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+        edit.setTopic(rig::topic("orders"));
+        for (const auto& [id, lookup] : context.sent<api::GetSchema>())
+            context.answer(id,
+                           lookup.subject == "orders" ? api::ResponseBody(found) : api::ResponseBody(absent));
+        QCOMPARE(edit.form(), ui::PayloadEdit::Form::schema);
     }
     void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
         using Form = ui::PayloadEdit::Form;

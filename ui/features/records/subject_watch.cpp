@@ -23,8 +23,7 @@ SubjectWatch::SubjectWatch(SessionBridge& bridge, serde::RecordPart part, const 
 }
 
 void SubjectWatch::setTopic(const QString& topic) {
-    subject_ =
-        topic.isEmpty() ? QString() : topic + (part_ == serde::RecordPart::key ? "-key"_L1 : "-value"_L1);
+    topic_ = topic;
     state_ = State::unknown;
     failure_.clear();
     lookUp();
@@ -34,7 +33,13 @@ void SubjectWatch::setTopic(const QString& topic) {
 void SubjectWatch::lookUp() {
     using Registry = api::SchemaRegistryRow;
     retryTimer_.stop();
-    if (!subject_.isEmpty() && bridge_.cluster().features.get<Registry>().kind != Registry::Kind::none) {
+    const Registry::Kind kind = bridge_.cluster().features.get<Registry>().kind;
+    // AWS's serializers name a Glue schema after the topic.
+    const QLatin1StringView suffix = part_ == serde::RecordPart::key ? "-key"_L1
+                                     : kind == Registry::Kind::glue  ? ""_L1
+                                                                     : "-value"_L1;
+    subject_ = topic_.isEmpty() ? QString() : topic_ + suffix;
+    if (!subject_.isEmpty() && kind != Registry::Kind::none) {
         bridge_.submit(api::GetSchema{.subject = subject_.toStdString()}, this,
                        [this, subject = subject_](const api::ResponseBody& response) {
                            if (subject == subject_) onResponse(response);

@@ -42,7 +42,7 @@ private:
 
     SessionBridge& bridge_;
     const serde::RecordPart part_;
-    QString subject_, failure_;
+    QString topic_, subject_, failure_;
     State state_ = State::absent;
     api::SchemaResponse schema_;
     QTimer retryTimer_;
