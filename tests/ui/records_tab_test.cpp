@@ -16,7 +16,6 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QSpinBox>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -114,10 +113,11 @@ private slots:
 
     void checking_a_partition_reads_it_immediately() {
         RecordsTabFixture tab;
-        QMenu* menu = tab.bar()->findChild<QToolButton*>()->menu();
-        emit menu->aboutToShow();
+        tab.bar()->findChild<QPushButton*>(u"scanPartitions"_s)->click();
+        auto* menu = tab.bar()->findChild<QMenu*>();
         for (QAction* action : menu->actions())
             if (action->text() == "Partition 3"_L1) action->trigger();
+        menu->close();
         QTRY_COMPARE(tab.scans().size(), std::size_t{2});
         QCOMPARE(tab.lastScan().partitions, std::vector<std::int32_t>{3});
     }

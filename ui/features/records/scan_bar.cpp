@@ -5,6 +5,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/menu_button.h"
 #include "ui/features/records/format_text.h"
 
 #include <QComboBox>
@@ -15,7 +16,6 @@
 #include <QPushButton>
 #include <QSpinBox>
 #include <QStackedWidget>
-#include <QToolButton>
 #include <QWidgetAction>
 
 namespace ui {
@@ -120,13 +120,8 @@ void ScanBar::onStartPositionSelected() {
 }
 
 void ScanBar::buildPartitions() {
-    partitionsButton_ = new QToolButton(this);
-    partitionsButton_->setProperty("kind", u"button"_s);
-    partitionsButton_->setPopupMode(QToolButton::InstantPopup);
+    partitionsButton_ = new MenuButton({}, "scanPartitions", this, [this](QMenu& menu) { fillMenu(menu); });
     partitionsButton_->setAccessibleName(tr("Partitions to read"));
-    partitionsMenu_ = new QMenu(partitionsButton_);
-    partitionsButton_->setMenu(partitionsMenu_);
-    connect(partitionsMenu_, &QMenu::aboutToShow, this, &ScanBar::fillMenu);
     firstRow_->addWidget(partitionsButton_);
 }
 
@@ -246,14 +241,13 @@ void ScanBar::arrange() {
     }
 }
 
-void ScanBar::fillMenu() {
-    partitionsMenu_->clear();
-    partitionsMenu_->addAction(tr("All partitions"), this, [this] {
+void ScanBar::fillMenu(QMenu& menu) {
+    menu.addAction(tr("All partitions"), this, [this] {
         choosePartitions({});
         scheduleScan();
     });
-    partitionsMenu_->addSeparator();
-    auto* typed = new QLineEdit(partitionsText(selectedPartitions_), partitionsMenu_);
+    menu.addSeparator();
+    auto* typed = new QLineEdit(partitionsText(selectedPartitions_), &menu);
     typed->setPlaceholderText(tr("such as 0, 3-5"));
     typed->setAccessibleName(tr("Partitions as a list"));
     connect(typed, &QLineEdit::textChanged, this, [this, typed](const QString& text) {
@@ -263,12 +257,12 @@ void ScanBar::fillMenu() {
         choosePartitions(*parsed);
         scheduleScan();
     });
-    connect(typed, &QLineEdit::returnPressed, partitionsMenu_, &QMenu::close);
-    auto* holder = new QWidgetAction(partitionsMenu_);
+    connect(typed, &QLineEdit::returnPressed, &menu, &QMenu::close);
+    auto* holder = new QWidgetAction(&menu);
     holder->setDefaultWidget(typed);
-    partitionsMenu_->addAction(holder);
+    menu.addAction(holder);
     for (int p = 0; p < partitionCount_ && partitionCount_ <= maxCheckablePartitions; ++p) {
-        QAction* action = partitionsMenu_->addAction(tr("Partition %1").arg(p));
+        QAction* action = menu.addAction(tr("Partition %1").arg(p));
         action->setCheckable(true);
         action->setChecked(selectedPartitions_.contains(p));
         connect(action, &QAction::toggled, this, [this, p](bool on) {

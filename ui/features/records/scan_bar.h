@@ -19,7 +19,6 @@ class QMenu;
 class QPushButton;
 class QSpinBox;
 class QStackedWidget;
-class QToolButton;
 class QVBoxLayout;
 
 namespace ui {
@@ -93,7 +92,7 @@ private:
     void buildPartitions();
     void buildFilter();
     void buildButtons();
-    void fillMenu();
+    void fillMenu(QMenu& menu);
     void fillFilters();
     /// Parses the filter again with the current formats.
     void readFilter();
@@ -112,8 +111,7 @@ private:
     QSpinBox* count_ = nullptr;
     QLineEdit* offset_ = nullptr;
     TimeEdit* time_ = nullptr;
-    QToolButton* partitionsButton_ = nullptr;
-    QMenu* partitionsMenu_ = nullptr;
+    QPushButton* partitionsButton_ = nullptr;
     QPushButton* keyChip_ = nullptr;
     QLineEdit* filter_ = nullptr;
     QPushButton* read_ = nullptr;
