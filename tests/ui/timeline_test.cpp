@@ -105,6 +105,15 @@ private slots:
         QTRY_COMPARE(f.window().panel().height(), usual);
         QVERIFY(f.window().pageArea()->isVisible());
     }
+    void the_details_do_not_hide_a_message_of_the_window() {
+        support::WindowFixture f;
+        f.openRunning();
+        ui::showPanelTab(&f.window(), u"timeline"_s);
+        f.find<QAbstractButton>("timelineDetails")->click();
+        QVERIFY(f.window().pageArea()->isHidden());
+        f.window().showMessage(u"The cluster did not start."_s);
+        QVERIFY(f.window().pageArea()->isVisible());
+    }
 };
 
 RIPARIUM_TEST(TimelineTest)

@@ -6,6 +6,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/elided_label.h"
 
 #include <QDateTime>
@@ -42,6 +43,8 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     splitter_.setChildrenCollapsible(false);
     splitter_.setStretchFactor(0, 1);
     splitter_.installEventFilter(this);
+    for (Banner* banner : splitter_.widget(0)->findChildren<Banner*>(Qt::FindDirectChildrenOnly))
+        banner->installEventFilter(this);
 
     const QSettings stored;
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
@@ -220,6 +223,9 @@ void BottomPanel::applyHeight() {
 
 bool BottomPanel::eventFilter(QObject* watched, QEvent* event) {
     if (watched == &splitter_ && event->type() == QEvent::Resize) applyHeight();
+    // The window's messages appear in the page area, which an enlarged panel hides.
+    const bool showsMessage = event->type() == QEvent::ShowToParent && qobject_cast<Banner*>(watched);
+    if (showsMessage && splitter_.widget(0)->isHidden() && expanded_) toggle();
     return QFrame::eventFilter(watched, event);
 }
 
