@@ -276,7 +276,7 @@ void MainWindow::focusPage() {
 }
 
 void MainWindow::focusNextArea() {
-    if (sidebar_->isAncestorOf(focusWidget())) return focusPage();
+    if (sidebar_->isAncestorOf(focusWidget()) && !pageArea_->isHidden()) return focusPage();
     const bool toPanel = panel_->isVisible() && !panel_->isAncestorOf(focusWidget());
     (toPanel ? static_cast<QWidget*>(panel_) : sidebar_)->setFocus(Qt::TabFocusReason);
 }
