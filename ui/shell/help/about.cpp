@@ -61,7 +61,8 @@ void showShortcuts(const PaneRegistry& registry, QWidget* over) {
         grid->addWidget(key, row++, 1);
     };
     for (const ActionInfo& action : registry.actions()) line(action.title, action.shortcut);
-    for (const PaneInfo* pane : registry.panes(PaneArea::page)) line(pane->title, pane->shortcut);
+    for (const PaneArea area : {PaneArea::page, PaneArea::panel})
+        for (const PaneInfo* pane : registry.panes(area)) line(pane->title, pane->shortcut);
     dialog->body().addLayout(grid);
     dialog->openStandalone();
 }
