@@ -78,7 +78,7 @@ QString quickFixLabel(QuickFix fix) {
 
 DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), refusals_(cluster.bridge()) {
-    list_ = new TableCard(u"refusals"_s, tr("Denied requests"),
+    list_ = new TableCard(u"denied-requests"_s, tr("Denied requests"),
                           {{tr("Last seen")}, {tr("Client")}, {tr("Reason")}, {tr("Count"), true}}, this);
     list_->empty().offer(u"check"_s, tr("No denied requests"),
                          tr("Failed TLS handshakes, failed logins and unauthorized requests appear here "

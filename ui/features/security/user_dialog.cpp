@@ -100,15 +100,17 @@ void UserDialog::save() {
     command.mechanism = static_cast<api::ScramMechanism>(mechanism_->number());
     const api::AddAcls acls{access_ ? access_->acls() : std::vector<api::Acl>()};
     if (acls.acls.empty()) return run(cluster_, std::move(command));
-    beginWork();
-    const auto onAclsAdded = [this](const api::ResponseBody& response) {
+    const auto onAclsAdded = [done = beginWork()](const api::ResponseBody& response) {
         const auto* failed = response.get_if<api::Failed>();
-        finish(failed ? tr("The user was added, but not its ACLs: %1").arg(failureMessage(*failed))
-                      : QString());
+        done(failed ? tr("The user was added, but not its ACLs: %1").arg(failureMessage(*failed))
+                    : QString());
     };
-    cluster_.bridge().submit(std::move(command), this, [=, this](const api::ResponseBody& response) {
-        if (const auto* failed = response.get_if<api::Failed>()) return showError(failureMessage(*failed));
-        cluster_.bridge().submit(acls, this, onAclsAdded);
+    // The ACLs follow the user even if the dialog is closed in between.
+    SessionBridge* bridge = &cluster_.bridge();
+    bridge->submit(std::move(command), bridge, [=, self = QPointer(this)](const api::ResponseBody& response) {
+        const auto* failed = response.get_if<api::Failed>();
+        if (!failed) bridge->submit(acls, bridge, onAclsAdded);
+        if (failed && self) self->showError(failureMessage(*failed));
     });
 }
 
