@@ -648,6 +648,10 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
         api::PartitionRow& row = topic.partitions[i];
         const auto& partition = report.partitions[i];
         if (i >= known) restore_partition(topic, i, partition);
+        // A former leader that leads again can acknowledge new records at the offsets that were in flight.
+        node::HandoverReport& handover = topic.evidence[i].handover;
+        if (partition.leader == handover.broker && partition.leader_epoch >= handover.leader_epoch)
+            handover = {};
         row.key = {report.name, static_cast<std::int32_t>(i)};
         row.leader = partition.leader;
         if (row.leader < 0) topic.reports[i].bytes_in_rate = topic.reports[i].records_in_rate = 0;

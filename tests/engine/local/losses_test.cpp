@@ -194,6 +194,18 @@ private slots:
         QVERIFY(!without_unacknowledged({"orders", 3, 1, 108, 100, 7}, handover).planned);
         QVERIFY(!without_unacknowledged({"orders", 3, 2, 200, 190, 7}, handover).planned);
     }
+    void a_handover_excuses_nothing_once_its_broker_has_led_again() {
+        AggregatorRunFixture run;
+        const base::TopicId id = base::Uuid::metadata_topic();
+        run.report_topic(4);
+        run.report_leader(4, 0, 100);
+        run.report_topic(5, id, 2);
+        run.aggregator.handed_over({"orders", id, 0, 1, 5, 108, 100});
+        run.report_topic(6);
+        run.report_topic(7, id, 2);
+        run.aggregator.event(api::ReplicaTruncated{"orders", 0, 1, 105, 100, 7});
+        QCOMPARE(run.lost().uncommitted, 5);
+    }
     void only_the_first_election_of_a_replica_that_was_in_sync_resumes_after_a_crash() {
         AggregatorRunFixture run;
         run.report_topic(4);
