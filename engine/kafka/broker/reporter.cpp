@@ -126,8 +126,9 @@ void Reporter::on_assignment(Partition& partition, const metadata::PartitionInfo
             broker_.state() == api::NodeState::online || broker_.state() == api::NodeState::stopping;
         if (serves && is_planned_handover(broker_.image(), id, info))
             observer_.handed_over(describe_handover(partition, id, info.leader_epoch.value));
-        partition.weak_acks_end = base::Offset(0);
     }
+    // An earlier leader may have acknowledged any record that a new leader starts with.
+    if (info.leader == id && (fresh || before.leader != id)) partition.weak_acks_end = partition.log_end();
     if (fresh || info.leader != id) return;
     const metadata::BrokerRegistration* self = broker_.image().broker(id);
     if (!self || !self->active()) return; // The broker is replaying old metadata.

@@ -319,7 +319,9 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
         std::max(at.pending->partition_throttle,
                  broker_.accounting().capacity().use(node::Rate::partition_in, partition.key(),
                                                      produced.bytes, broker_.loop().turn_time()));
-    if (options.acks != -1) partition.weak_acks_end = base::Offset(produced.base_offset + produced.records);
+    if (options.acks != -1) // A duplicate has the offset of its original, which may be far behind.
+        partition.weak_acks_end =
+            std::max(partition.weak_acks_end, base::Offset(produced.base_offset + produced.records));
     answer.base_offset = produced.base_offset;
     answer.log_append_time_ms = produced.log_append_time;
     if (!produced.waits) return;
