@@ -161,6 +161,7 @@ private slots:
         QTRY_VERIFY(banner->isVisible());
         QCOMPARE(banner->message(),
                  u"Client shop is failing: shop may not write to topic restricted: no ACL allows it"_s);
+        QCOMPARE(banner->findChild<QLabel*>()->textFormat(), Qt::PlainText);
         QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().verdict, api::Verdict::client_failing);
         banner->findChild<QPushButton*>()->click();
         support::settle(f);

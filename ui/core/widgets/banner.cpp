@@ -15,6 +15,7 @@ using namespace Qt::StringLiterals;
 
 Banner::Banner(QWidget* parent) : QFrame(parent) {
     message_ = new QLabel(this);
+    message_->setTextFormat(Qt::PlainText); // Messages contain names that clients choose.
     message_->setWordWrap(true);
     message_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     message_->setFocusPolicy(Qt::NoFocus);
