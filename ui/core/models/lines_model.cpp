@@ -2,6 +2,7 @@
 #include "ui/core/style/format.h"
 
 #include <QSet>
+#include <QTextDocument>
 
 namespace ui {
 
@@ -89,8 +90,8 @@ QVariant LinesModel::data(const QModelIndex& index, int role) const {
         return cell.text;
     case Qt::ForegroundRole:
         return cell.isBad ? QVariant(style::colors().bad.text) : QVariant();
-    case Qt::ToolTipRole:
-        return cell.toolTip;
+    case Qt::ToolTipRole: // Qt would render a name that contains a tag as HTML.
+        return Qt::mightBeRichText(cell.toolTip) ? Qt::convertFromPlainText(cell.toolTip) : cell.toolTip;
     case Qt::TextAlignmentRole:
         return alignment(index.column());
     case pillRole:

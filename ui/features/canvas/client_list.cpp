@@ -11,6 +11,7 @@
 
 #include <QHelpEvent>
 #include <QPainter>
+#include <QTextDocument>
 #include <QToolTip>
 #include <algorithm>
 #include <set>
@@ -176,6 +177,7 @@ bool ClientList::event(QEvent* event) {
         if (!listed && help->pos().y() >= place(max_lines).top())
             text += (text.isEmpty() ? QString() : u"\n"_s) + lines_[i].name + u' ' + lines_[i].use;
     }
+    if (Qt::mightBeRichText(text)) text = Qt::convertFromPlainText(text); // Clients choose their IDs.
     QToolTip::showText(help->globalPos(), text, this);
     return true;
 }

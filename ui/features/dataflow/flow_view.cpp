@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QScrollBar>
+#include <QTextDocument>
 #include <QToolTip>
 #include <algorithm>
 #include <cmath>
@@ -174,7 +175,9 @@ bool FlowView::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QGraphicsView::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const FlowNode* node = graph_.find(nodeAt(help->pos()));
-    QToolTip::showText(help->globalPos(), node ? describeNode(graph_, *node) : QString(), this);
+    QString text = node ? describeNode(graph_, *node) : QString();
+    if (Qt::mightBeRichText(text)) text = Qt::convertFromPlainText(text); // Clients choose their IDs.
+    QToolTip::showText(help->globalPos(), text, this);
     return true;
 }
 

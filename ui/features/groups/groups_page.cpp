@@ -58,9 +58,7 @@ void GroupsPage::refresh() {
         const GroupLags::Line* line = lags.find(group.id);
         lines.push_back(
             {qt(group.id),
-             {{readableName(group.id),
-               {},
-               readableName(group.id) == qt(group.id) ? QString() : qt(group.id).toHtmlEscaped()},
+             {{readableName(group.id), {}, readableName(group.id) == qt(group.id) ? QString() : qt(group.id)},
               pillCell(groupStateText(group.state), groupStateColors(group.state),
                        groupStateHelp(group.state)),
               textCell(group.type),
