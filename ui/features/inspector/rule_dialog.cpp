@@ -3,6 +3,7 @@
 #include "kafka/capture/rules.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/registry.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
@@ -35,8 +36,12 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
         RuleDialog::tr("Brokers inject this fault into matching requests until you undo it."), window);
     FormLayout& form = dialog->form();
     Choice* api = form.addChoice(RuleDialog::tr("Request"), apiItems(), int{rule.api});
-    Choice* topic = form.addChoice(
-        RuleDialog::tr("Topic"), topicItems(cluster.bridge(), RuleDialog::tr("All topics")), qt(rule.topic));
+    Choice::Items topics = topicItems(cluster.bridge(), RuleDialog::tr("All topics"));
+    // Otherwise a rule for a hidden or deleted topic would become one for all topics.
+    if (!rule.topic.empty() &&
+        (isTopicHidden(rule.topic) || !cluster.bridge().topics().contains({rule.topic})))
+        topics.emplaceBack(qt(rule.topic), qt(rule.topic));
+    Choice* topic = form.addChoice(RuleDialog::tr("Topic"), topics, qt(rule.topic));
     QLineEdit* client =
         form.addLine(RuleDialog::tr("Client"), qt(rule.client), RuleDialog::tr("all, or one client.id"));
     Choice* broker = form.addChoice(
