@@ -3,6 +3,7 @@
 #include "base/enum_names.h"
 #include "metrics/exposition.h"
 #include "metrics/external_metrics.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/dashboards/alarm_dialog.h"
@@ -112,6 +113,9 @@ void DashboardsPage::applyRange() {
 }
 
 void DashboardsPage::open(const QStringList& path) {
+    const std::string name = path.value(1).toStdString();
+    if (path.value(0) == "group"_L1 ? isGroupHidden(name) : isTopicHidden(name))
+        InternalItems::instance().setShown(true);
     fillDashboardCombo();
     if (!path.isEmpty()) dashboardCombo_->choose(path[0]);
     showDashboard();

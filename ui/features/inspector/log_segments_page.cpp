@@ -1,5 +1,6 @@
 #include "ui/features/inspector/log_segments_page.h"
 
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 
 #include <QRegularExpressionValidator>
@@ -134,6 +135,8 @@ void LogSegmentsPage::seek(std::int64_t offset) {
 }
 
 void LogSegmentsPage::open(const QStringList& path) {
+    if (!path.isEmpty() && isTopicHidden(path.value(1, path.last()).toStdString()))
+        InternalItems::instance().setShown(true);
     updateSelectors();
     if (!path.isEmpty()) topic_->choose(path.value(1, path.last()));
     if (path.size() > 2) partition_->setValue(path[2].toInt());
