@@ -85,8 +85,9 @@ bool lag_grows(const std::vector<GroupEvidence::Commit>& commits) {
     const auto &first = commits.front(), &recent = commits[commits.size() - 3], &last = commits.back();
     const auto consumed = static_cast<double>(last.offsets - first.offsets);
     const double rate = consumed / static_cast<double>(last.time_s - first.time_s);
-    return consumed > 0 && first.lag < recent.lag &&
-           recent.lag<last.lag&& static_cast<double>(last.lag - first.lag)> min_shortfall * consumed &&
+    const bool keeps_rising = first.lag < recent.lag && recent.lag < last.lag;
+    return consumed > 0 && keeps_rising &&
+           static_cast<double>(last.lag - first.lag) > min_shortfall * consumed &&
            static_cast<double>(last.lag) > min_behind_s * rate;
 }
 
