@@ -55,7 +55,7 @@ bool record_handover(api::PartitionRow& row, LossEvidence& evidence, const node:
         return false;
     row.lost.uncommitted -= std::min(row.lost.uncommitted, last.end - end);
     last.end = end;
-    if (row.lost.committed == 0 && row.lost.uncommitted == 0) row.lost = {};
+    if (row.lost.committed == 0 && row.lost.uncommitted == 0) row.lost = {.end = row.lost.end};
     return true;
 }
 
