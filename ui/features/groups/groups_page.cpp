@@ -2,6 +2,7 @@
 
 #include "api/analysis/progress.h"
 #include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/groups/trend_delegate.h"
@@ -48,7 +49,12 @@ void GroupsPage::refresh() {
     GroupLags& lags = GroupLags::of(cluster_.bridge());
     lags.update(QDateTime::currentMSecsSinceEpoch());
     for (const api::Group& group : groups_) {
-        if (isGroupHidden(group.id)) continue;
+        const auto isAboutGroup = [&](const api::Problem& problem) {
+            return problem.client && problem.client->health.group == group.id;
+        };
+        if (isGroupHidden(group.id) &&
+            std::ranges::none_of(Health::of(cluster_.bridge()).problems(), isAboutGroup))
+            continue;
         const std::optional<qint64> lag = api::lag_of(cluster_.bridge().rows(), group.offsets);
         behind += lag.value_or(0);
         const auto members = static_cast<qlonglong>(group.members.size());
