@@ -1,6 +1,7 @@
 // ripariumctl topic ...
 
 #include "api/analysis/destructive_configs.h"
+#include "api/analysis/internal.h"
 #include "api/analysis/partition_state.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
@@ -12,7 +13,6 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
-#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -209,7 +209,7 @@ int topic_list(const Invocation& call) {
     auto& topics = response->topics;
     if (!call.has("--internal"))
         std::erase_if(topics, [](const api::TopicMetadata& topic) {
-            return topic.internal || base::is_service_topic(topic.name);
+            return topic.internal || api::is_internal_topic(topic.name);
         });
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {

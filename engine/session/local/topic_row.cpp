@@ -1,14 +1,14 @@
 #include "session/local/topic_row.h"
 
-#include "api/analysis/internal.h"
 #include "api/commands/schema_commands.h"
+#include "base/topics/service_topics.h"
 
 namespace local {
 
 void update_topic_row(const node::TopicReport& report, api::TopicRow& row) {
     row.name = report.name;
     row.id = report.id;
-    row.internal = api::is_internal_topic(report.name);
+    row.internal = report.name.starts_with("__") || base::is_service_topic(report.name);
     row.partitions = static_cast<std::int32_t>(report.partitions.size());
     row.replication_factor =
         report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());
