@@ -188,6 +188,22 @@ private slots:
                            lookup.subject == "orders" ? api::ResponseBody(found) : api::ResponseBody(absent));
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::schema);
     }
+    void a_resent_record_follows_the_subject_once_it_is_edited() {
+        using Form = ui::PayloadEdit::Form;
+        rig::Context context;
+        addRegistry(context);
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+        edit.setTopic(rig::topic("orders"));
+        answerLookups(context, found);
+        for (const QString& replacement : {u"{}"_s, QString()}) {
+            edit.setPayload(std::vector<base::Byte>{'x'});
+            edit.setPayload(std::vector<base::Byte>{'y'});
+            QCOMPARE(edit.form(), Form::text);
+            edit.field()->selectAll();
+            edit.field()->insertPlainText(replacement);
+            QCOMPARE(edit.form(), Form::schema);
+        }
+    }
     void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
         using Form = ui::PayloadEdit::Form;
         api::TopicRow topic = rig::topic("orders");

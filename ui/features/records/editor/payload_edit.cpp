@@ -68,7 +68,8 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
     column->addWidget(field_, 1);
     buildSchemaRows(bridge, title);
     connect(field_, &QPlainTextEdit::textChanged, this, [this] {
-        if (field_->document()->isEmpty()) isVerbatim_ = false;
+        // An edited record is new input, so it follows the topic's subject again.
+        if (std::exchange(isVerbatim_, false) && form() == Form::text) proposeForm(textForm());
         // Typing into a null field switches it to text.
         if (form() == Form::null && !field_->document()->isEmpty()) {
             textBeforeNull_.clear();
@@ -222,6 +223,7 @@ PayloadEdit::Payload PayloadEdit::payload() const {
 }
 
 void PayloadEdit::setPayload(const Payload& payload) {
+    isVerbatim_ = false;
     textBeforeNull_.clear();
     if (!payload) {
         field_->clear();

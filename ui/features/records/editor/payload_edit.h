@@ -85,7 +85,7 @@ private:
     SubjectWatch watch_;
     std::pair<std::string, base::TopicId> topic_;
     Chosen chosen_;
-    bool isVerbatim_ = false; ///< The text is that of an existing record, so it is not encoded.
+    bool isVerbatim_ = false; ///< The text is an unedited existing record, so it is not encoded.
     QComboBox* encodingBox_;
     QLabel* validationLabel_;
     QPlainTextEdit* field_;
