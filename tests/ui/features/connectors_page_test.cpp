@@ -161,6 +161,18 @@ private slots:
         f.click("pasteConfiguration");
         QVERIFY(f.isShown("connectorText"));
     }
+    void a_late_list_of_plugins_does_not_hide_a_failed_validation() {
+        rig::Context it;
+        api::ConnectorStatus existing;
+        existing.ref.name = "orders-sink";
+        existing.config["connector.class"] = "org.example.Sink";
+        ui::ConnectorDraft draft(*it.cluster, existing, nullptr);
+        draft.validate();
+        it.answer(it.sent<api::ValidateConnector>().at(0).first,
+                  api::Failed{base::Error(base::ErrorCategory::network, "Connection refused.")});
+        it.answer(it.sent<api::ListConnectPlugins>().at(0).first, api::ConnectPluginsResponse{});
+        QVERIFY(draft.failure().contains(u"Connection refused"_s));
+    }
     void a_new_connector_shows_errors_only_at_touched_fields() {
         ConnectorsFixture f;
         f.click("createConnector");

@@ -162,9 +162,9 @@ void ConnectorEditor::showStatus() {
     const auto isShown = [this](const QString& key) { return draft_->showsErrorsOf(key.toStdString()); };
     if (!awaitedClass_.empty())
         show(tr("Waiting for Kafka Connect to load %1… %2")
-                 .arg(simpleClassName(awaitedClass_), draft_->failure()));
+                 .arg(simpleClassName(awaitedClass_), draft_->pluginsFailure()));
     else if (step_ == Step::choosing)
-        show(draft_->plugins().empty() ? tr("Waiting for Kafka Connect… %1").arg(draft_->failure())
+        show(draft_->plugins().empty() ? tr("Waiting for Kafka Connect… %1").arg(draft_->pluginsFailure())
                                        : QString());
     else if (step_ != Step::editing || !draft_->config().contains("connector.class"))
         show({});

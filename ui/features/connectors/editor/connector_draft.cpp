@@ -18,7 +18,7 @@ void ConnectorDraft::loadPlugins() {
     cluster_.bridge().submit(api::ListConnectPlugins{existing_.group}, this,
                              [this](const api::ResponseBody& response) {
                                  const auto* failed = response.get_if<api::Failed>();
-                                 failure_ = failed ? failureMessage(*failed) : QString();
+                                 pluginsFailure_ = failed ? failureMessage(*failed) : QString();
                                  if (const auto* listed = response.get_if<api::ConnectPluginsResponse>())
                                      plugins_ = listed->plugins;
                                  emit changed();

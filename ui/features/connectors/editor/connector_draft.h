@@ -35,8 +35,10 @@ public:
     bool showsErrorsOf(const std::string& key) const { return showsAllErrors_ || touched_.contains(key); }
     void showAllErrors();
     const std::vector<std::string>& notices() const { return validation_.notices; }
-    /// Why the last validation or the list of plugins failed, or an empty string.
+    /// Why the last validation failed, or an empty string.
     const QString& failure() const { return failure_; }
+    /// Why the last loadPlugins() failed, or an empty string.
+    const QString& pluginsFailure() const { return pluginsFailure_; }
     const std::vector<api::ConnectPlugin>& plugins() const { return plugins_; }
     void loadPlugins();
 
@@ -60,7 +62,7 @@ private:
     bool validating_ = false;
     bool showsAllErrors_ = !isNew();
     std::set<std::string> edited_, touched_; ///< An edited key is touched once it has been validated.
-    QString failure_;
+    QString failure_, pluginsFailure_;
 };
 
 } // namespace ui
