@@ -204,6 +204,16 @@ private slots:
             QCOMPARE(edit.form(), Form::schema);
         }
     }
+    void nothing_is_sent_until_a_registry_that_was_just_enabled_answers() {
+        rig::Context context;
+        ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+        edit.setTopic(rig::topic("orders"));
+        QVERIFY(edit.isValid());
+        addRegistry(context);
+        QVERIFY(!edit.isValid());
+        answerLookups(context, outage);
+        QVERIFY(edit.schemaProblem().endsWith(u"Connection refused."));
+    }
     void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
         using Form = ui::PayloadEdit::Form;
         api::TopicRow topic = rig::topic("orders");

@@ -18,7 +18,15 @@ SubjectWatch::SubjectWatch(SessionBridge& bridge, serde::RecordPart part, const 
     connect(&bridge_, &SessionBridge::clusterChanged, this,
             [this, last = bridge_.cluster().features.get<api::SchemaRegistryRow>()]() mutable {
                 const api::SchemaRegistryRow& now = bridge_.cluster().features.get<api::SchemaRegistryRow>();
-                if (std::exchange(last, now) != now) lookUp();
+                if (last == now) return;
+                const bool hadRegistry = std::exchange(last, now).kind != api::SchemaRegistryRow::Kind::none;
+                // Without a registry, the subject was only assumed to be absent.
+                if (!hadRegistry && state_ == State::absent && !subject_.isEmpty()) {
+                    state_ = State::unknown;
+                    failure_.clear();
+                    emit changed();
+                }
+                lookUp();
             });
 }
 
