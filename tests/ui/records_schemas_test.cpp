@@ -284,6 +284,15 @@ private slots:
         QCOMPARE(base::as_text(*context.sent<api::ProduceRecords>().at(0).second.records.at(0).value),
                  "plain");
     }
+    void a_binary_number_is_not_taken_for_data_with_a_schema_id() {
+        rig::Context context;
+        addRegistry(context);
+        ui::SendManyDialog dialog(*context.cluster, u"orders"_s,
+                                  std::vector{rig::record(0, 1, "k", std::string("\0\0\0\0\0\0\0\5", 8))});
+        dialog.show();
+        answerLookups(context, found);
+        QTRY_VERIFY(labelsOf(dialog).contains(u"does not match"_s));
+    }
     void a_load_generator_proposes_the_subject_of_its_topic() {
         rig::Context context;
         addRegistry(context);

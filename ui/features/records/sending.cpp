@@ -12,6 +12,14 @@ namespace {
 constexpr std::size_t maxChunkRecords = 500;
 constexpr std::int64_t maxChunkBytes = 1 << 20;
 
+/// Binary data that merely starts with zeros, such as a small 64-bit number, has no schema ID.
+bool hasSchemaId(base::Bytes payload, std::optional<base::Bytes> header) {
+    const auto frame = serde::parse_frame(payload, header);
+    if (!frame || frame->framing == serde::Framing::avro_single_object) return false;
+    const auto* number = std::get_if<std::int32_t>(&frame->id);
+    return !number || *number > 0;
+}
+
 class ResendSource : public RecordSource {
 public:
     explicit ResendSource(std::vector<api::Record> records) : records_(std::move(records)) {}
@@ -84,8 +92,7 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
         const bool isKey = part == serde::RecordPart::key;
         auto& payload = isKey ? record.key : record.value;
         const auto& encoder = isKey ? keys : values;
-        if (!encoder || !payload ||
-            serde::parse_frame(*payload, serde::find_schema_header(record.headers, part)))
+        if (!encoder || !payload || hasSchemaId(*payload, serde::find_schema_header(record.headers, part)))
             continue;
         auto encoded = encoder->encode(base::as_text(*payload));
         if (!encoded)
