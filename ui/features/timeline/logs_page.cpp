@@ -146,7 +146,7 @@ void LogsPage::showSource() {
     lastSequence_ = -1;
     const bool ofBrokers = !showsProgram() && !cluster_->isExternal();
     list_->empty().set(u"log"_s, tr("No matching lines"),
-                       ofBrokers ? tr("Healthy brokers log little. Use Levels… for more detail.") : QString(),
+                       ofBrokers ? tr("Healthy brokers log little. Use Levels for more detail.") : QString(),
                        {});
     readProgramLog();
     if (!componentLog_) return;
