@@ -703,6 +703,25 @@
     </message>
 </context>
 <context>
+    <name>FormatText</name>
+    <message>
+        <source>It is plain JSON without a schema ID.</source>
+        <translation>Đây là JSON thuần, không có ID schema.</translation>
+    </message>
+    <message>
+        <source>It has no schema ID.</source>
+        <translation>Dữ liệu không có ID schema.</translation>
+    </message>
+    <message>
+        <source>The registry has no schema %1.</source>
+        <translation>Registry không có schema %1.</translation>
+    </message>
+    <message>
+        <source>Its schema %1 is %2.</source>
+        <translation>Schema %1 của nó là %2.</translation>
+    </message>
+</context>
+<context>
     <name>GroupText</name>
     <message>
         <source>joined</source>
@@ -965,6 +984,10 @@
         <source>Add partitions…</source>
         <translation>Thêm partition…</translation>
     </message>
+    <message>
+        <source>Show topic analysis</source>
+        <translation>Xem phân tích topic</translation>
+    </message>
 </context>
 <context>
     <name>TopicRules</name>
@@ -1019,10 +1042,6 @@
 </context>
 <context>
     <name>ui::About</name>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
-    </message>
     <message>
         <source>About Riparium</source>
         <translation>Về Riparium</translation>
@@ -1187,6 +1206,37 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::AclPreview</name>
+    <message>
+        <source>Keep access for all other principals</source>
+        <translation>Giữ quyền cho mọi principal khác</translation>
+    </message>
+    <message>
+        <source>The principal must start with “User:” (case-sensitive).</source>
+        <translation>Principal phải bắt đầu bằng “User:” (phân biệt hoa thường).</translation>
+    </message>
+    <message>
+        <source>A certificate subject must not have spaces after its commas.</source>
+        <translation>Subject của chứng chỉ không được có dấu cách sau dấu phẩy.</translation>
+    </message>
+    <message>
+        <source>The host must be one IP address. Set ranges on the Network tab.</source>
+        <translation>Host phải là một địa chỉ IP. Đặt dải địa chỉ ở thẻ Mạng.</translation>
+    </message>
+    <message>
+        <source>* is not a wildcard within a name. Use an ACL with a prefixed name.</source>
+        <translation>* không phải là ký tự đại diện bên trong tên. Hãy dùng ACL với tên có tiền tố.</translation>
+    </message>
+    <message>
+        <source>There is no ACL for %1, so all clients have access. After the first ACL, only allowed principals do.</source>
+        <translation>%1 chưa có ACL nên mọi máy khách đều có quyền. Sau ACL đầu tiên, chỉ principal được cho phép mới có quyền.</translation>
+    </message>
+    <message>
+        <source>Some matching resources have ACLs. This would open them to all principals.</source>
+        <translation>Một số tài nguyên khớp đã có ACL. Thao tác này sẽ mở chúng cho mọi principal.</translation>
+    </message>
+</context>
+<context>
     <name>ui::AclsTab</name>
     <message>
         <source>Allow access…</source>
@@ -1221,20 +1271,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Văn bản (*.txt)</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
-        <translation>Không ghi được %1: %2</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>Mọi tệp (*)</translation>
     </message>
     <message>
         <source>%1 could not be read: %2</source>
         <translation>Không đọc được %1: %2</translation>
-    </message>
-    <message>
-        <source>Filter (Ctrl+F)</source>
-        <translation>Lọc (Ctrl+F)</translation>
     </message>
     <message>
         <source>No ACLs</source>
@@ -1321,10 +1363,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Đó là ACL cuối cùng của %1, nên nay mọi máy khách đều truy cập được.</translation>
     </message>
     <message>
-        <source>Export ACLs</source>
-        <translation>Xuất ACL</translation>
-    </message>
-    <message>
         <source>Import ACLs</source>
         <translation>Nhập ACL</translation>
     </message>
@@ -1347,6 +1385,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Remove ACL</source>
         <translation>Xóa ACL</translation>
+    </message>
+    <message>
+        <source>The matrix omits some principals or resources. Use the filter or the List view.</source>
+        <translation>Ma trận bỏ qua một số principal hoặc tài nguyên. Hãy dùng bộ lọc hoặc dạng Danh sách.</translation>
     </message>
 </context>
 <context>
@@ -1392,10 +1434,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Số chu kỳ</translation>
     </message>
     <message>
-        <source>in a row, each of</source>
-        <translation>liên tiếp, mỗi chu kỳ</translation>
-    </message>
-    <message>
         <source>Notify on the desktop</source>
         <translation>Thông báo trên màn hình</translation>
     </message>
@@ -1418,6 +1456,18 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Period length</source>
         <translation>Độ dài chu kỳ</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>The threshold must be a number.</source>
+        <translation>Ngưỡng phải là một số.</translation>
+    </message>
+    <message>
+        <source> in a row</source>
+        <translation> lần liên tiếp</translation>
     </message>
 </context>
 <context>
@@ -1499,10 +1549,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Mới nhất</translation>
     </message>
     <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
-    </message>
-    <message>
         <source>An alarm watches a metric and notifies you when it crosses a threshold.</source>
         <translation>Cảnh báo theo dõi một chỉ số và thông báo khi chỉ số vượt ngưỡng.</translation>
     </message>
@@ -1542,10 +1588,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>chỉ cho giao dịch</translation>
     </message>
     <message>
-        <source>application.id</source>
-        <translation>application.id</translation>
-    </message>
-    <message>
         <source>any address</source>
         <translation>mọi địa chỉ</translation>
     </message>
@@ -1556,30 +1598,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Operation</source>
         <translation>Thao tác</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <translation>Tài nguyên</translation>
-    </message>
-    <message>
-        <source>A name is missing.</source>
-        <translation>Thiếu một tên.</translation>
-    </message>
-    <message>
-        <source>The principal must start with “User:” (case-sensitive).</source>
-        <translation>Principal phải bắt đầu bằng “User:” (phân biệt hoa thường).</translation>
-    </message>
-    <message>
-        <source>A certificate subject must not have spaces after its commas.</source>
-        <translation>Subject của chứng chỉ không được có dấu cách sau dấu phẩy.</translation>
-    </message>
-    <message>
-        <source>The host must be one IP address. Set ranges on the Network tab.</source>
-        <translation>Host phải là một địa chỉ IP. Đặt dải địa chỉ ở thẻ Mạng.</translation>
-    </message>
-    <message>
-        <source>* is not a wildcard within a name. Enter the prefix and select Prefixed.</source>
-        <translation>* không phải ký tự đại diện trong tên. Hãy nhập tiền tố và chọn Theo tiền tố.</translation>
     </message>
     <message>
         <source>Role</source>
@@ -1622,10 +1640,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Máy</translation>
     </message>
     <message>
-        <source>Keep access for all other principals</source>
-        <translation>Giữ quyền cho mọi principal khác</translation>
-    </message>
-    <message>
         <source>Add ACLs</source>
         <translation>Thêm ACL</translation>
     </message>
@@ -1642,28 +1656,226 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Loại tài nguyên</translation>
     </message>
     <message>
-        <source>Enter a principal and a resource.</source>
-        <translation>Nhập principal và tài nguyên.</translation>
+        <source>Enter a principal.</source>
+        <translation>Hãy nhập principal.</translation>
     </message>
     <message>
-        <source>Some matching resources have ACLs. This would open them to all principals.</source>
-        <translation>Một số tài nguyên khớp đã có ACL. Thao tác này sẽ mở chúng cho mọi principal.</translation>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AnalysisReport</name>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
     </message>
     <message>
-        <source>There is no ACL for %1, so all clients have access. After the first ACL, only allowed principals do.</source>
-        <translation>%1 chưa có ACL nên mọi máy khách đều có quyền. Sau ACL đầu tiên, chỉ principal được cho phép mới có quyền.</translation>
+        <source>Distinct keys</source>
+        <translation>Khóa khác nhau</translation>
     </message>
     <message>
-        <source>Adding…</source>
-        <translation>Đang thêm…</translation>
+        <source>Null keys</source>
+        <translation>Khóa null</translation>
+    </message>
+    <message>
+        <source>Null values</source>
+        <translation>Giá trị null</translation>
+    </message>
+    <message>
+        <source>Partition skew</source>
+        <translation>Độ lệch partition</translation>
+    </message>
+    <message>
+        <source>Records per partition</source>
+        <translation>Bản ghi theo partition</translation>
+    </message>
+    <message>
+        <source>Value size</source>
+        <translation>Kích thước giá trị</translation>
+    </message>
+    <message>
+        <source>Key size</source>
+        <translation>Kích thước khóa</translation>
+    </message>
+    <message>
+        <source>Hottest keys</source>
+        <translation>Khóa nóng nhất</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>Tỷ lệ</translation>
+    </message>
+    <message>
+        <source>The size is that of the keys and values, before compression</source>
+        <translation>Kích thước tính theo khóa và giá trị, trước khi nén</translation>
+    </message>
+    <message>
+        <source>estimate</source>
+        <translation>ước tính</translation>
+    </message>
+    <message>
+        <source>There are too many keys to count exactly. The estimate is usually within 1 %.</source>
+        <translation>Có quá nhiều khóa để đếm chính xác. Ước tính thường lệch dưới 1 %.</translation>
+    </message>
+    <message>
+        <source>In a compacted topic, a null value is a tombstone</source>
+        <translation>Trong topic được compact, giá trị null là tombstone</translation>
+    </message>
+    <message>
+        <source>partition %1</source>
+        <translation>partition %1</translation>
+    </message>
+    <message>
+        <source>The records of the largest partition, divided by the mean. 1 is an even spread</source>
+        <translation>Số bản ghi của partition lớn nhất chia cho số trung bình. 1 là phân bố đều</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>từ %1 đến %2</translation>
+    </message>
+    <message>
+        <source>the largest %1 of %2</source>
+        <translation>%1 lớn nhất trong %2</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <translation>phút</translation>
+    </message>
+    <message>
+        <source>max</source>
+        <translation>max</translation>
+    </message>
+    <message>
+        <source>all are null</source>
+        <translation>tất cả đều null</translation>
+    </message>
+    <message>
+        <source>bytes</source>
+        <translation>byte</translation>
+    </message>
+    <message>
+        <source>bytes, within 0.2 %</source>
+        <translation>byte, lệch dưới 0,2 %</translation>
+    </message>
+    <message>
+        <source>There are too many keys to count exactly. This one may have up to %1 more records.</source>
+        <translation>Có quá nhiều khóa để đếm chính xác. Khóa này có thể có thêm tối đa %1 bản ghi.</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(rỗng)</translation>
+    </message>
+    <message>
+        <source>In several partitions.</source>
+        <translation>Trong nhiều partition.</translation>
+    </message>
+    <message>
+        <source>In partition %1.</source>
+        <translation>Trong partition %1.</translation>
+    </message>
+    <message>
+        <source>Double-click to see its records.</source>
+        <translation>Nhấp đúp để xem các bản ghi của khóa.</translation>
+    </message>
+    <message>
+        <source>This is the start of a key of %1.</source>
+        <translation>Đây là phần đầu của một khóa dài %1.</translation>
+    </message>
+    <message>
+        <source>No record has a key</source>
+        <translation>Không bản ghi nào có khóa</translation>
+    </message>
+    <message>
+        <source>No key stands out</source>
+        <translation>Không khóa nào nổi bật</translation>
+    </message>
+    <message>
+        <source>None has more than %1 records.</source>
+        <translation>Không khóa nào có hơn %1 bản ghi.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AnalysisTab</name>
+    <message>
+        <source>Analysis progress</source>
+        <translation>Tiến độ phân tích</translation>
+    </message>
+    <message>
+        <source>The figures cover only the records that were read, so the partitions cannot be compared.</source>
+        <translation>Số liệu chỉ tính các bản ghi đã đọc, nên không thể so sánh các partition.</translation>
+    </message>
+    <message>
+        <source>The analysis was cancelled.</source>
+        <translation>Việc phân tích đã bị hủy.</translation>
+    </message>
+    <message>
+        <source>As of %1</source>
+        <translation>Tính đến %1</translation>
+    </message>
+    <message>
+        <source>%1 of the topic read</source>
+        <translation>đã đọc %1 của topic</translation>
+    </message>
+    <message>
+        <source>aborted records, which are not counted: %1</source>
+        <translation>bản ghi bị hủy bỏ, không được tính: %1</translation>
+    </message>
+    <message>
+        <source>records past the last stable offset, which are counted: %1</source>
+        <translation>bản ghi sau last stable offset, có được tính: %1</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Hủy</translation>
+    </message>
+    <message>
+        <source>Analyze again</source>
+        <translation>Phân tích lại</translation>
+    </message>
+    <message>
+        <source>Analyze</source>
+        <translation>Phân tích</translation>
+    </message>
+    <message>
+        <source>No records to analyze</source>
+        <translation>Không có bản ghi để phân tích</translation>
+    </message>
+    <message>
+        <source>Reading the topic…</source>
+        <translation>Đang đọc topic…</translation>
+    </message>
+    <message>
+        <source>Records so far: %1</source>
+        <translation>Số bản ghi đã đọc: %1</translation>
+    </message>
+    <message>
+        <source>The topic could not be read</source>
+        <translation>Không đọc được topic</translation>
+    </message>
+    <message>
+        <source>The topic had none at %1.</source>
+        <translation>Topic không có bản ghi nào lúc %1.</translation>
+    </message>
+    <message>
+        <source>Counts the records, keys and nulls, and finds the size percentiles, the hottest keys and the skew across partitions. It reads every record once, and commits no offsets.</source>
+        <translation>Đếm bản ghi, khóa và giá trị null, tìm các phân vị kích thước, khóa nóng nhất và độ lệch giữa các partition. Mỗi bản ghi được đọc một lần, và không offset nào được commit.</translation>
+    </message>
+    <message>
+        <source>That includes the remote tier, which has %1.</source>
+        <translation>Bao gồm cả tầng từ xa, hiện có %1.</translation>
+    </message>
+    <message>
+        <source>Analyze this topic</source>
+        <translation>Phân tích topic này</translation>
     </message>
 </context>
 <context>
     <name>ui::ApplyDialog</name>
-    <message>
-        <source>Apply document</source>
-        <translation>Áp dụng tài liệu</translation>
-    </message>
     <message>
         <source>Apply a document to %1</source>
         <translation>Áp dụng tài liệu cho %1</translation>
@@ -1683,10 +1895,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Only the lists that the document contains are pruned.</source>
         <translation>Chỉ những danh sách có trong tài liệu mới được dọn bớt.</translation>
-    </message>
-    <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
     </message>
     <message>
         <source>Choose a document</source>
@@ -1815,6 +2023,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>To get a first one, use File &gt; Export.</source>
         <translation>Để có tài liệu đầu tiên, hãy dùng Tệp &gt; Xuất.</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Cảnh báo</translation>
     </message>
 </context>
 <context>
@@ -2002,12 +2214,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cụm trong cửa sổ này.</translation>
     </message>
     <message>
-        <source>Listening on %1. Set these variables for the AWS CLI and SDKs:</source>
-        <translation>Đang lắng nghe tại %1. Hãy đặt các biến này cho AWS CLI và SDK:</translation>
-    </message>
-    <message>
         <source>Clusters in %1</source>
         <translation>Các cụm ở %1</translation>
+    </message>
+    <message>
+        <source>Set these variables for the AWS CLI and SDKs:</source>
+        <translation>Đặt các biến này cho AWS CLI và SDK:</translation>
     </message>
 </context>
 <context>
@@ -2035,6 +2247,12 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Actions for AZ %1</source>
         <translation>Thao tác cho AZ %1</translation>
+    </message>
+    <message>
+        <source>Kafka does not report
+a controller&apos;s rack</source>
+        <translation>Kafka không cho biết
+rack của controller</translation>
     </message>
 </context>
 <context>
@@ -2139,10 +2357,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Replay</source>
         <translation>Phát lại</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
     </message>
     <message>
         <source>Invoking the function…</source>
@@ -2266,32 +2480,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Add a broker…</source>
-        <translation>Thêm broker…</translation>
-    </message>
-    <message>
-        <source>Filter (Ctrl+F)</source>
-        <translation>Lọc (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter brokers and controllers</source>
-        <translation>Lọc broker và controller</translation>
-    </message>
-    <message>
         <source>Copy address</source>
         <translation>Sao chép địa chỉ</translation>
-    </message>
-    <message>
-        <source>Actions…</source>
-        <translation>Thao tác…</translation>
-    </message>
-    <message>
-        <source>No matching nodes</source>
-        <translation>Không có node nào khớp</translation>
-    </message>
-    <message>
-        <source>Clear the filter</source>
-        <translation>Bỏ lọc</translation>
     </message>
     <message>
         <source>%1 of %2 online</source>
@@ -2320,6 +2510,22 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Partitions, configuration and draining (Menu key)</source>
         <translation>Partition, cấu hình và rút replica (phím Menu)</translation>
+    </message>
+    <message>
+        <source>Add a broker</source>
+        <translation>Thêm broker</translation>
+    </message>
+    <message>
+        <source>Filter nodes</source>
+        <translation>Lọc nút</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Hành động</translation>
+    </message>
+    <message>
+        <source>No nodes to show</source>
+        <translation>Không có nút để hiển thị</translation>
     </message>
 </context>
 <context>
@@ -2353,97 +2559,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Hiện toàn bộ stack trace (%n dòng)</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>ui::CertificateDialog</name>
-    <message>
-        <source>Renew the certificate of %1</source>
-        <translation>Gia hạn chứng chỉ của %1</translation>
-    </message>
-    <message>
-        <source>Issue certificate</source>
-        <translation>Cấp chứng chỉ</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Tên</translation>
-    </message>
-    <message>
-        <source>order-service, or CN=order-service,O=Acme</source>
-        <translation>order-service, hoặc CN=order-service,O=Acme</translation>
-    </message>
-    <message>
-        <source>Days</source>
-        <translation>Số ngày</translation>
-    </message>
-    <message>
-        <source> days</source>
-        <translation> ngày</translation>
-    </message>
-    <message>
-        <source>Valid for</source>
-        <translation>Có giá trị trong</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>Thư mục</translation>
-    </message>
-    <message>
-        <source>Renew</source>
-        <translation>Gia hạn</translation>
-    </message>
-    <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
-        <source>Only PKCS12 files have a password.</source>
-        <translation>Chỉ tệp PKCS12 có mật khẩu.</translation>
-    </message>
-    <message>
-        <source>Type a name.</source>
-        <translation>Hãy nhập tên.</translation>
-    </message>
-    <message>
-        <source>Choose a folder.</source>
-        <translation>Hãy chọn thư mục.</translation>
-    </message>
-    <message>
-        <source>The private key is unchanged. Replace the certificate file on the client.</source>
-        <translation>Khóa riêng không đổi. Hãy thay tệp chứng chỉ trên máy khách.</translation>
-    </message>
-    <message>
-        <source>For mutual TLS (mTLS) client authentication. The private key is written to the folder and stored nowhere else.</source>
-        <translation>Dùng để xác thực máy khách bằng TLS hai chiều (mTLS). Khóa riêng được ghi vào thư mục và không lưu ở nơi nào khác.</translation>
-    </message>
-    <message>
-        <source>Also write PKCS12 files for Java, with this password</source>
-        <translation>Ghi thêm tệp PKCS12 cho Java, với mật khẩu này</translation>
-    </message>
-    <message>
-        <source>PKCS12 password</source>
-        <translation>Mật khẩu PKCS12</translation>
-    </message>
-    <message>
-        <source>Output folder</source>
-        <translation>Thư mục đích</translation>
-    </message>
-    <message>
-        <source>The subject is the principal in ACLs.</source>
-        <translation>Subject là principal trong ACL.</translation>
-    </message>
-    <message>
-        <source>Principal in ACLs: User:%1</source>
-        <translation>Principal trong ACL: User:%1</translation>
-    </message>
-    <message>
-        <source>Java requires at least 6 characters.</source>
-        <translation>Java yêu cầu ít nhất 6 ký tự.</translation>
-    </message>
-    <message>
-        <source>Writing…</source>
-        <translation>Đang ghi…</translation>
     </message>
 </context>
 <context>
@@ -2676,6 +2791,74 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Revoked the certificate of %1.</source>
         <translation>Đã thu hồi chứng chỉ của %1.</translation>
     </message>
+    <message>
+        <source>Renew the certificate of %1</source>
+        <translation>Gia hạn chứng chỉ của %1</translation>
+    </message>
+    <message>
+        <source>Issue certificate</source>
+        <translation>Cấp chứng chỉ</translation>
+    </message>
+    <message>
+        <source>The private key is unchanged. Replace the certificate file on the client.</source>
+        <translation>Khóa riêng không đổi. Hãy thay tệp chứng chỉ trên máy khách.</translation>
+    </message>
+    <message>
+        <source>For mutual TLS (mTLS) client authentication. The private key is written to the folder and stored nowhere else.</source>
+        <translation>Dùng để xác thực máy khách bằng TLS hai chiều (mTLS). Khóa riêng được ghi vào thư mục và không lưu ở nơi nào khác.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>order-service, or CN=order-service,O=Acme</source>
+        <translation>order-service, hoặc CN=order-service,O=Acme</translation>
+    </message>
+    <message>
+        <source>Type a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>Valid for</source>
+        <translation>Có giá trị trong</translation>
+    </message>
+    <message>
+        <source> days</source>
+        <translation> ngày</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Thư mục</translation>
+    </message>
+    <message>
+        <source>Choose a folder.</source>
+        <translation>Hãy chọn thư mục.</translation>
+    </message>
+    <message>
+        <source>Also write PKCS12 files for Java</source>
+        <translation>Ghi thêm tệp PKCS12 cho Java</translation>
+    </message>
+    <message>
+        <source>PKCS12 password</source>
+        <translation>Mật khẩu PKCS12</translation>
+    </message>
+    <message>
+        <source>Java requires at least 6 characters.</source>
+        <translation>Java yêu cầu ít nhất 6 ký tự.</translation>
+    </message>
+    <message>
+        <source>The subject is the principal in ACLs.</source>
+        <translation>Subject là principal trong ACL.</translation>
+    </message>
+    <message>
+        <source>Principal in ACLs: User:%1</source>
+        <translation>Principal trong ACL: User:%1</translation>
+    </message>
+    <message>
+        <source>Choose both files.</source>
+        <translation>Hãy chọn cả hai tệp.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ChangeTable</name>
@@ -2750,10 +2933,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Máy khách của AZ %1</translation>
     </message>
     <message>
-        <source>no client.id</source>
-        <translation>không có client.id</translation>
-    </message>
-    <message>
         <source>writes %1</source>
         <translation>ghi %1</translation>
     </message>
@@ -2780,10 +2959,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>và %n máy khách nữa</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Riparium itself</source>
-        <translation>Chính Riparium</translation>
     </message>
     <message>
         <source>no response</source>
@@ -2813,10 +2988,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>không mã hóa, chỉ trên máy này</translation>
     </message>
     <message>
-        <source>Kafka</source>
-        <translation>Kafka</translation>
-    </message>
-    <message>
         <source>TLS with a certificate or a password, on this machine only</source>
         <translation>TLS với chứng chỉ hoặc mật khẩu, chỉ trên máy này</translation>
     </message>
@@ -2831,14 +3002,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::ClientsPage</name>
-    <message>
-        <source>(no client.id)</source>
-        <translation>(không có client.id)</translation>
-    </message>
-    <message>
-        <source>Filter (Ctrl+F)</source>
-        <translation>Lọc (Ctrl+F)</translation>
-    </message>
     <message>
         <source>Filter clients</source>
         <translation>Lọc client</translation>
@@ -2896,20 +3059,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Số kết nối: %1</translation>
     </message>
     <message>
-        <source>No client matches</source>
-        <translation>Không có client nào khớp</translation>
-    </message>
-    <message>
         <source>No clients</source>
         <translation>Không có client</translation>
-    </message>
-    <message>
-        <source>Select a client first.</source>
-        <translation>Hãy chọn một client trước.</translation>
-    </message>
-    <message>
-        <source>select a client to see the others</source>
-        <translation>chọn một client để xem phần còn lại</translation>
     </message>
     <message>
         <source>none</source>
@@ -2960,16 +3111,36 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cấu hình client…</translation>
     </message>
     <message>
-        <source>No findings.</source>
-        <translation>Không có phát hiện nào.</translation>
+        <source>Health</source>
+        <translation>Tình trạng</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Show group</source>
+        <translation>Xem nhóm</translation>
+    </message>
+    <message>
+        <source>began %1</source>
+        <translation>bắt đầu %1</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Đang lỗi</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Suy giảm</translation>
+    </message>
+    <message>
+        <source>No errors, and no findings about its configuration.</source>
+        <translation>Không có lỗi, và không có nhận xét nào về cấu hình.</translation>
     </message>
 </context>
 <context>
     <name>ui::CloneDialog</name>
-    <message>
-        <source>Clone locally</source>
-        <translation>Nhân bản về máy</translation>
-    </message>
     <message>
         <source>Clone %1 locally</source>
         <translation>Nhân bản %1 về máy</translation>
@@ -3003,14 +3174,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thư mục dữ liệu</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
-        <source>Copy the newest records of each topic:</source>
-        <translation>Sao chép các bản ghi mới nhất của mỗi topic:</translation>
-    </message>
-    <message>
         <source>The records are stored on this computer, unencrypted.</source>
         <translation>Bản ghi được lưu trên máy này, không mã hóa.</translation>
     </message>
@@ -3021,10 +3184,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Name</source>
         <translation>Tên</translation>
-    </message>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
     </message>
     <message>
         <source>Reading the resources of %1…</source>
@@ -3106,6 +3265,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Cancelled. The local cluster exists, but is incomplete.</source>
         <translation>Đã hủy. Cụm cục bộ đã được tạo nhưng chưa đầy đủ.</translation>
     </message>
+    <message>
+        <source>Copy the newest records of each topic</source>
+        <translation>Sao chép các bản ghi mới nhất của mỗi topic</translation>
+    </message>
 </context>
 <context>
     <name>ui::CloneJob</name>
@@ -3143,10 +3306,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Close anyway</source>
         <translation>Vẫn đóng</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
     </message>
     <message>
         <source>Close the window?</source>
@@ -3344,10 +3503,6 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::CompareDialog</name>
     <message>
-        <source>Compare</source>
-        <translation>So sánh</translation>
-    </message>
-    <message>
         <source>Compare clusters and documents</source>
         <translation>So sánh cụm và tài liệu</translation>
     </message>
@@ -3358,10 +3513,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy as text</source>
         <translation>Sao chép dạng văn bản</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
     </message>
     <message>
         <source>Left</source>
@@ -3608,6 +3759,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Save</source>
         <translation>Lưu</translation>
     </message>
+    <message>
+        <source>Open a local cluster to read logs.</source>
+        <translation>Hãy mở một cụm cục bộ để đọc log.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConfigDelegate</name>
@@ -3618,10 +3773,6 @@ Bảng cho biết những việc còn lại.</translation>
 </context>
 <context>
     <name>ui::ConfigEditor</name>
-    <message>
-        <source>Filter by key, value or documentation (Ctrl+F)</source>
-        <translation>Lọc theo khóa, giá trị hoặc tài liệu (Ctrl+F)</translation>
-    </message>
     <message>
         <source>Filter the configuration</source>
         <translation>Lọc cấu hình</translation>
@@ -3693,10 +3844,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>No configuration to show</source>
         <translation>Không có cấu hình để hiện</translation>
-    </message>
-    <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
     </message>
     <message>
         <source>1 change is not saved</source>
@@ -4036,6 +4183,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>in use</source>
         <translation>đang dùng</translation>
     </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConfirmDeletion</name>
@@ -4053,10 +4204,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>bootstrap servers</source>
         <translation>máy chủ bootstrap</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
     </message>
     <message>
         <source>Create topic “%1”</source>
@@ -4473,10 +4620,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Lưu và khởi động lại task</translation>
     </message>
     <message>
-        <source>Connector class</source>
-        <translation>Lớp connector</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Tên</translation>
     </message>
@@ -4497,24 +4640,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Xem trước</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
         <source>Saving…</source>
         <translation>Đang lưu…</translation>
     </message>
     <message>
         <source>Validating…</source>
         <translation>Đang kiểm tra…</translation>
-    </message>
-    <message>
-        <source>Waiting for Kafka Connect…</source>
-        <translation>Đang chờ Kafka Connect…</translation>
-    </message>
-    <message>
-        <source>Choose a connector class, or paste a configuration on the Text tab. Each plugin that you install adds classes.</source>
-        <translation>Hãy chọn lớp connector, hoặc dán cấu hình vào thẻ Văn bản. Mỗi plugin bạn cài sẽ bổ sung các lớp mới.</translation>
     </message>
     <message>
         <source>The configuration is validated when you save it or leave this tab.</source>
@@ -4535,6 +4666,169 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Enter a name.</source>
         <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>Choose a connector first.</source>
+        <translation>Hãy chọn một connector trước.</translation>
+    </message>
+    <message>
+        <source>The configuration needs a connector.class.</source>
+        <translation>Cấu hình cần có connector.class.</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Thay đổi…</translation>
+    </message>
+    <message>
+        <source>Waiting for Kafka Connect to load %1… %2</source>
+        <translation>Đang chờ Kafka Connect nạp %1… %2</translation>
+    </message>
+    <message>
+        <source>Waiting for Kafka Connect… %1</source>
+        <translation>Đang chờ Kafka Connect… %1</translation>
+    </message>
+    <message>
+        <source>Still to fill in: %1</source>
+        <translation>Còn phải điền: %1</translation>
+    </message>
+    <message>
+        <source>Any connector</source>
+        <translation>Connector bất kỳ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorGallery</name>
+    <message>
+        <source>Captures row changes with Debezium (CDC)</source>
+        <translation>Ghi nhận thay đổi của các hàng bằng Debezium (CDC)</translation>
+    </message>
+    <message>
+        <source>Reads the change stream of a collection</source>
+        <translation>Đọc change stream của một collection</translation>
+    </message>
+    <message>
+        <source>JDBC database</source>
+        <translation>Cơ sở dữ liệu JDBC</translation>
+    </message>
+    <message>
+        <source>Polls tables for new and updated rows</source>
+        <translation>Thăm dò các bảng để tìm hàng mới và hàng đã cập nhật</translation>
+    </message>
+    <message>
+        <source>Reads the objects of a bucket</source>
+        <translation>Đọc các đối tượng của một bucket</translation>
+    </message>
+    <message>
+        <source>Reads the changes of a table</source>
+        <translation>Đọc các thay đổi của một bảng</translation>
+    </message>
+    <message>
+        <source>Reads the records of a data stream</source>
+        <translation>Đọc các bản ghi của một data stream</translation>
+    </message>
+    <message>
+        <source>Reads the events of a log group</source>
+        <translation>Đọc các sự kiện của một log group</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Tệp</translation>
+    </message>
+    <message>
+        <source>Reads the lines of a local file</source>
+        <translation>Đọc các dòng của một tệp cục bộ</translation>
+    </message>
+    <message>
+        <source>Replicates another cluster&apos;s topics</source>
+        <translation>Sao chép các topic của cụm khác</translation>
+    </message>
+    <message>
+        <source>MirrorMaker 2 checkpoints</source>
+        <translation>Checkpoint của MirrorMaker 2</translation>
+    </message>
+    <message>
+        <source>Translates consumer group offsets</source>
+        <translation>Chuyển đổi offset của consumer group</translation>
+    </message>
+    <message>
+        <source>MirrorMaker 2 heartbeats</source>
+        <translation>Heartbeat của MirrorMaker 2</translation>
+    </message>
+    <message>
+        <source>Monitors a replication flow</source>
+        <translation>Giám sát một luồng sao chép</translation>
+    </message>
+    <message>
+        <source>Writes batches of records as objects</source>
+        <translation>Ghi các lô bản ghi thành đối tượng</translation>
+    </message>
+    <message>
+        <source>Writes rows to PostgreSQL, MySQL or Redshift</source>
+        <translation>Ghi các hàng vào PostgreSQL, MySQL hoặc Redshift</translation>
+    </message>
+    <message>
+        <source>Writes documents to a collection</source>
+        <translation>Ghi tài liệu vào một collection</translation>
+    </message>
+    <message>
+        <source>Indexes records as documents</source>
+        <translation>Lập chỉ mục bản ghi thành tài liệu</translation>
+    </message>
+    <message>
+        <source>Writes to tables in S3 or in a folder</source>
+        <translation>Ghi vào các bảng trong S3 hoặc trong thư mục</translation>
+    </message>
+    <message>
+        <source>Loads records into tables</source>
+        <translation>Nạp bản ghi vào các bảng</translation>
+    </message>
+    <message>
+        <source>Sends events to an HTTP Event Collector</source>
+        <translation>Gửi sự kiện tới HTTP Event Collector</translation>
+    </message>
+    <message>
+        <source>Sends records to a URL</source>
+        <translation>Gửi bản ghi tới một URL</translation>
+    </message>
+    <message>
+        <source>Appends records to a local file</source>
+        <translation>Ghi thêm bản ghi vào một tệp cục bộ</translation>
+    </message>
+    <message>
+        <source>Search connectors</source>
+        <translation>Tìm connector</translation>
+    </message>
+    <message>
+        <source>Paste a configuration</source>
+        <translation>Dán cấu hình</translation>
+    </message>
+    <message>
+        <source>Sinks: out of Kafka</source>
+        <translation>Sink: ra khỏi Kafka</translation>
+    </message>
+    <message>
+        <source>Sources: into Kafka</source>
+        <translation>Source: vào Kafka</translation>
+    </message>
+    <message>
+        <source>None found</source>
+        <translation>Không tìm thấy</translation>
+    </message>
+    <message>
+        <source>Installed</source>
+        <translation>Đã cài đặt</translation>
+    </message>
+    <message>
+        <source>Download, %1</source>
+        <translation>Tải về, %1</translation>
+    </message>
+    <message>
+        <source>%1 sink</source>
+        <translation>Sink %1</translation>
+    </message>
+    <message>
+        <source>%1 source</source>
+        <translation>Source %1</translation>
     </message>
 </context>
 <context>
@@ -4684,10 +4978,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đổi số worker của Kafka Connect</translation>
     </message>
     <message>
-        <source>Filter connectors</source>
-        <translation>Lọc connector</translation>
-    </message>
-    <message>
         <source>Enable Kafka Connect</source>
         <translation>Bật Kafka Connect</translation>
     </message>
@@ -4718,6 +5008,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>This also deletes all plugins, including those that you added. Connectors and their offsets are kept.</source>
         <translation>Thao tác này cũng xóa mọi plugin, kể cả plugin do bạn thêm. Các connector và offset của chúng được giữ nguyên.</translation>
+    </message>
+    <message>
+        <source>Links databases, S3 and more. Needs Java.</source>
+        <translation>Nối cơ sở dữ liệu, S3, v.v. Cần Java.</translation>
     </message>
 </context>
 <context>
@@ -4755,10 +5049,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Độ trễ</translation>
     </message>
     <message>
-        <source>No connector matches the filter</source>
-        <translation>Không có connector nào khớp bộ lọc</translation>
-    </message>
-    <message>
         <source>Kafka Connect is off</source>
         <translation>Kafka Connect đang tắt</translation>
     </message>
@@ -4767,16 +5057,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3, công cụ tìm kiếm cùng các hệ thống khác. Riparium chạy chúng trên worker của Apache Kafka Connect, cần Java 17 trở lên.</translation>
     </message>
     <message>
-        <source>Enable Kafka Connect</source>
-        <translation>Bật Kafka Connect</translation>
-    </message>
-    <message>
         <source>No connectors to show</source>
         <translation>Không có connector để hiển thị</translation>
-    </message>
-    <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
     </message>
     <message>
         <source>Add Kafka Connect to this cluster&apos;s connection first.</source>
@@ -4819,14 +5101,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Không tải được danh sách connector</translation>
     </message>
     <message>
-        <source>Retry</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
-    </message>
-    <message>
         <source>No connectors</source>
         <translation>Chưa có connector</translation>
     </message>
@@ -4842,87 +5116,9 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Browse plugins</source>
         <translation>Xem các plugin</translation>
     </message>
-</context>
-<context>
-    <name>ui::ConsequenceDialog</name>
     <message>
-        <source>%1?</source>
-        <translation>%1?</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ConsumersDialog</name>
-    <message>
-        <source>Start consumers</source>
-        <translation>Khởi động consumer</translation>
-    </message>
-    <message>
-        <source>Real Kafka clients share the partitions of a topic as members of one group.</source>
-        <translation>Các client Kafka thật chia nhau partition của một topic như thành viên của một group.</translation>
-    </message>
-    <message>
-        <source>Topics</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Group</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Thành viên</translation>
-    </message>
-    <message>
-        <source>Assignor</source>
-        <translation>Assignor</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Khởi động</translation>
-    </message>
-    <message>
-        <source>Choose a topic first.</source>
-        <translation>Hãy chọn topic trước.</translation>
-    </message>
-    <message>
-        <source>Separate topics with commas</source>
-        <translation>Phân tách các topic bằng dấu phẩy</translation>
-    </message>
-    <message>
-        <source> ms per record</source>
-        <translation> ms mỗi bản ghi</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation> s</translation>
-    </message>
-    <message>
-        <source>Earliest</source>
-        <translation>Sớm nhất</translation>
-    </message>
-    <message>
-        <source>Latest</source>
-        <translation>Mới nhất</translation>
-    </message>
-    <message>
-        <source>Processing time</source>
-        <translation>Thời gian xử lý</translation>
-    </message>
-    <message>
-        <source>Auto offset reset</source>
-        <translation>Tự đặt lại offset</translation>
-    </message>
-    <message>
-        <source>Session timeout</source>
-        <translation>Thời hạn phiên</translation>
-    </message>
-    <message>
-        <source>Enter a group ID first.</source>
-        <translation>Hãy nhập ID của group trước.</translation>
+        <source>Filter connectors</source>
+        <translation>Lọc connector</translation>
     </message>
 </context>
 <context>
@@ -4978,10 +5174,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Could not list consumer groups</source>
         <translation>Không thể liệt kê các consumer group</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>No consumer group reads this topic</source>
@@ -5104,6 +5296,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A context named %1 already exists. Choose another name.</source>
         <translation>Đã có context tên %1. Hãy chọn tên khác.</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Đang lưu…</translation>
     </message>
 </context>
 <context>
@@ -5456,10 +5652,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cảnh báo</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Dừng</translation>
     </message>
@@ -5673,16 +5865,8 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::CopyWizard</name>
     <message>
-        <source>Copy topics</source>
-        <translation>Sao chép topic</translation>
-    </message>
-    <message>
         <source>Copy topics to another cluster</source>
         <translation>Sao chép topic sang cụm khác</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
     </message>
     <message>
         <source>Back</source>
@@ -6095,10 +6279,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tạo topic</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
-    </message>
-    <message>
         <source>orders</source>
         <translation>orders</translation>
     </message>
@@ -6117,14 +6297,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Replication factor</source>
         <translation>Số bản sao</translation>
-    </message>
-    <message>
-        <source>and at most</source>
-        <translation>và nhiều nhất</translation>
-    </message>
-    <message>
-        <source>per partition</source>
-        <translation>mỗi partition</translation>
     </message>
     <message>
         <source>compact and delete: both</source>
@@ -6171,10 +6343,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Thời hạn giữ</translation>
     </message>
     <message>
-        <source>Retention size per partition</source>
-        <translation>Dung lượng lưu giữ mỗi partition</translation>
-    </message>
-    <message>
         <source>delete: remove old records by time and size</source>
         <translation>delete: xóa bản ghi cũ theo thời gian và dung lượng</translation>
     </message>
@@ -6198,16 +6366,16 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Move old segments to the remote store (remote.storage.enable). The retention then covers both tiers.</source>
         <translation>Chuyển segment cũ sang kho từ xa (remote.storage.enable). Khi đó thời hạn giữ áp dụng cho cả hai tầng.</translation>
     </message>
+    <message>
+        <source>Retention per partition</source>
+        <translation>Lưu giữ mỗi partition</translation>
+    </message>
 </context>
 <context>
     <name>ui::DashboardsPage</name>
     <message>
         <source>Dashboards</source>
         <translation>Bảng theo dõi</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Xuất…</translation>
     </message>
     <message>
         <source>Last %1</source>
@@ -6334,10 +6502,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Tài nguyên</translation>
     </message>
     <message>
-        <source>Manage…</source>
-        <translation>Quản lý…</translation>
-    </message>
-    <message>
         <source>CloudWatch view</source>
         <translation>Chế độ CloudWatch</translation>
     </message>
@@ -6452,6 +6616,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Tiered storage</source>
         <translation>Lưu trữ phân tầng</translation>
+    </message>
+    <message>
+        <source>Manage</source>
+        <translation>Quản lý</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
     </message>
 </context>
 <context>
@@ -6755,10 +6927,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Connector</translation>
     </message>
     <message>
-        <source>Failing</source>
-        <translation>Đang lỗi</translation>
-    </message>
-    <message>
         <source>flush in %1</source>
         <translation>ghi sau %1</translation>
     </message>
@@ -6773,6 +6941,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Data flow graph</source>
         <translation>Sơ đồ luồng dữ liệu</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Thất bại</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Cảnh báo</translation>
     </message>
 </context>
 <context>
@@ -7055,53 +7235,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::DeleteRecordsDialog</name>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>partition %1</source>
-        <translation>partition %1</translation>
-    </message>
-    <message>
-        <source>Delete before offset</source>
-        <translation>Xóa trước offset</translation>
-    </message>
-    <message>
-        <source>before offset</source>
-        <translation>trước offset</translation>
-    </message>
-    <message>
-        <source>Delete records of %1</source>
-        <translation>Xóa bản ghi của %1</translation>
-    </message>
-    <message>
-        <source>Delete records</source>
-        <translation>Xóa bản ghi</translation>
-    </message>
-    <message>
-        <source>The partition ends at offset %1.</source>
-        <translation>Partition kết thúc ở offset %1.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 records of this partition are deleted.</source>
-        <translation>%1 trong %2 bản ghi của partition này sẽ bị xóa.</translation>
-    </message>
-    <message>
-        <source>high watermark (all records)</source>
-        <translation>high watermark (mọi bản ghi)</translation>
-    </message>
-    <message>
-        <source>Records before the offset are deleted. The remaining records keep their offsets. This cannot be undone.</source>
-        <translation>Các bản ghi trước offset này sẽ bị xóa. Bản ghi còn lại giữ nguyên offset. Không thể hoàn tác.</translation>
-    </message>
-    <message>
-        <source>The offset must be an integer.</source>
-        <translation>Offset phải là số nguyên.</translation>
-    </message>
-</context>
-<context>
     <name>ui::DeleteTopicDialog</name>
     <message>
         <source>Delete %1?</source>
@@ -7114,6 +7247,46 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Delete topic</source>
         <translation>Xóa topic</translation>
+    </message>
+    <message>
+        <source>Type “%1” to confirm:</source>
+        <translation>Gõ “%1” để xác nhận:</translation>
+    </message>
+    <message>
+        <source>Delete records of %1</source>
+        <translation>Xóa bản ghi của %1</translation>
+    </message>
+    <message>
+        <source>Records before the offset are deleted. The remaining records keep their offsets. This cannot be undone.</source>
+        <translation>Các bản ghi trước offset này sẽ bị xóa. Bản ghi còn lại giữ nguyên offset. Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Delete before offset</source>
+        <translation>Xóa trước offset</translation>
+    </message>
+    <message>
+        <source>high watermark (all records)</source>
+        <translation>high watermark (mọi bản ghi)</translation>
+    </message>
+    <message>
+        <source>The offset must be an integer.</source>
+        <translation>Offset phải là số nguyên.</translation>
+    </message>
+    <message>
+        <source>The partition ends at offset %1.</source>
+        <translation>Partition kết thúc ở offset %1.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 records of this partition are deleted.</source>
+        <translation>%1 trong %2 bản ghi của partition này sẽ bị xóa.</translation>
+    </message>
+    <message>
+        <source>Delete records</source>
+        <translation>Xóa bản ghi</translation>
     </message>
 </context>
 <context>
@@ -7212,26 +7385,26 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::DestructiveDialog</name>
+    <name>ui::DialogFrame</name>
     <message>
-        <source>Type “%1” to confirm:</source>
-        <translation>Gõ “%1” để xác nhận:</translation>
+        <source>Close</source>
+        <translation>Đóng</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>Hủy</translation>
     </message>
     <message>
-        <source>Type the name of the topic first.</source>
-        <translation>Hãy gõ tên topic trước.</translation>
+        <source>Type the name first.</source>
+        <translation>Hãy gõ tên trước.</translation>
+    </message>
+    <message>
+        <source>Working…</source>
+        <translation>Đang xử lý…</translation>
     </message>
 </context>
 <context>
     <name>ui::DialogParts</name>
-    <message>
-        <source>Help</source>
-        <translation>Trợ giúp</translation>
-    </message>
     <message>
         <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
         <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
@@ -7239,13 +7412,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>All files (*)</source>
         <translation>Mọi tệp (*)</translation>
-    </message>
-</context>
-<context>
-    <name>ui::Dialogs</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
     </message>
 </context>
 <context>
@@ -7290,16 +7456,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Broker %1</translation>
     </message>
     <message>
-        <source>storage %1</source>
-        <translation>lưu trữ %1</translation>
-    </message>
-    <message>
         <source>plaintext %1</source>
         <translation>plaintext %1</translation>
     </message>
     <message>
         <source>Move to AZ %1</source>
         <translation>Chuyển sang AZ %1</translation>
+    </message>
+    <message>
+        <source>storage %1 GiB</source>
+        <translation>dung lượng %1 GiB</translation>
     </message>
 </context>
 <context>
@@ -7379,10 +7545,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Định dạng</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
-    </message>
-    <message>
         <source>Save as…</source>
         <translation>Lưu thành…</translation>
     </message>
@@ -7410,6 +7572,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>The document declares the cluster&apos;s AZs, topics, users, ACLs, quotas, schemas and connectors, so that you can keep them in version control. It contains no records and no passwords.</source>
         <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota, schema và connector của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
     </message>
+    <message>
+        <source>The cluster has not been read yet.</source>
+        <translation>Cụm chưa được đọc xong.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ExportFormats</name>
@@ -7424,6 +7590,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Export…</source>
         <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>No format is available.</source>
+        <translation>Không có định dạng nào.</translation>
     </message>
 </context>
 <context>
@@ -7449,8 +7619,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>máy chủ bootstrap</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
+        <source>Bootstrap servers</source>
+        <translation>Máy chủ bootstrap</translation>
     </message>
 </context>
 <context>
@@ -7785,6 +7955,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Controllers</source>
         <translation>Controller</translation>
     </message>
+    <message>
+        <source>Disk</source>
+        <translation>Đĩa</translation>
+    </message>
+    <message>
+        <source>%1?</source>
+        <translation>%1?</translation>
+    </message>
 </context>
 <context>
     <name>ui::FidelityPage</name>
@@ -7795,10 +7973,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Compatibility with Kafka</source>
         <translation>Tương thích với Kafka</translation>
-    </message>
-    <message>
-        <source>Find a request, setting or client</source>
-        <translation>Tìm yêu cầu, thiết lập hoặc client</translation>
     </message>
 </context>
 <context>
@@ -7813,14 +7987,10 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::FormDialog</name>
+    <name>ui::FormLayout</name>
     <message>
         <source>Choose…</source>
         <translation>Chọn…</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Mọi tệp (*)</translation>
     </message>
 </context>
 <context>
@@ -8036,6 +8206,18 @@ Bảng cho biết những việc còn lại.</translation>
         <source>unknown name. Quote text, or use $, key, headers, partition, offset or timestamp.</source>
         <translation>tên không xác định. Hãy đặt văn bản trong dấu nháy, hoặc dùng $, key, headers, partition, offset hay timestamp.</translation>
     </message>
+    <message>
+        <source>the chosen format</source>
+        <translation>định dạng đã chọn</translation>
+    </message>
+    <message>
+        <source>The key does not match %1. %2</source>
+        <translation>Khóa không khớp với %1. %2</translation>
+    </message>
+    <message>
+        <source>The value does not match %1. %2</source>
+        <translation>Giá trị không khớp với %1. %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::FunctionFields</name>
@@ -8193,10 +8375,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Could not describe this group</source>
         <translation>Không lấy được thông tin group này</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>Its committed offsets are deleted. Consumers that reuse this group ID start according to auto.offset.reset.</source>
@@ -8367,6 +8545,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>The age of the next record to consume, by its timestamp</source>
         <translation>Tuổi của bản ghi kế tiếp cần đọc, theo dấu thời gian</translation>
     </message>
+    <message>
+        <source>No assignments or committed offsets</source>
+        <translation>Không có phân công hay offset đã commit</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupsPage</name>
@@ -8389,14 +8571,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Lag</source>
         <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Filter by name (Ctrl+F)</source>
-        <translation>Lọc theo tên (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter groups by name</source>
-        <translation>Lọc group theo tên</translation>
     </message>
     <message>
         <source>Consumer groups</source>
@@ -8427,18 +8601,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Không có group để hiện</translation>
     </message>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
-        <source>No groups match “%1”</source>
-        <translation>Không có group nào khớp “%1”</translation>
-    </message>
-    <message>
-        <source>Clear the filter</source>
-        <translation>Bỏ lọc</translation>
-    </message>
-    <message>
         <source>No consumer groups yet</source>
         <translation>Chưa có consumer group</translation>
     </message>
@@ -8455,16 +8617,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bản ghi mà group chưa đọc</translation>
     </message>
     <message>
-        <source>The filter matches any part of the group ID.</source>
-        <translation>Bộ lọc khớp với phần bất kỳ của ID group.</translation>
-    </message>
-    <message>
         <source>Could not list consumer groups</source>
         <translation>Không thể liệt kê các consumer group</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>A group is created when a consumer with a group.id subscribes to a topic. Its members share the partitions and commit their offsets.</source>
@@ -8474,13 +8628,13 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Client configuration…</source>
         <translation>Cấu hình client…</translation>
     </message>
+    <message>
+        <source>Filter groups</source>
+        <translation>Lọc nhóm</translation>
+    </message>
 </context>
 <context>
     <name>ui::GuideWindow</name>
-    <message>
-        <source>Search the guide (Ctrl+F)</source>
-        <translation>Tìm trong hướng dẫn (Ctrl+F)</translation>
-    </message>
     <message>
         <source>Search the guide</source>
         <translation>Tìm trong hướng dẫn</translation>
@@ -8510,6 +8664,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>Tìm thấy %n mục</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Trợ giúp</translation>
     </message>
 </context>
 <context>
@@ -8625,14 +8783,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Nạp ví dụ</translation>
     </message>
     <message>
-        <source>+ %1 internal</source>
-        <translation>+ %1 nội bộ</translation>
-    </message>
-    <message>
-        <source>The cluster keeps its own state in internal topics.</source>
-        <translation>Cụm giữ trạng thái của chính nó trong các topic nội bộ.</translation>
-    </message>
-    <message>
         <source>Bytes in</source>
         <translation>Byte vào</translation>
     </message>
@@ -8669,10 +8819,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>không đầy trong vòng một năm</translation>
     </message>
     <message>
-        <source>%1 of %2 used. The forecast uses the current produce rate and each topic&apos;s retention.</source>
-        <translation>Đã dùng %1 trên %2. Dự báo dựa vào tốc độ ghi hiện tại và thời hạn giữ của từng topic.</translation>
-    </message>
-    <message>
         <source>%1 records: high watermark minus log start offset, summed over partitions. An upper bound for compacted topics.</source>
         <translation>%1 bản ghi: high watermark trừ log start offset, cộng trên mọi partition. Với topic compact, đây là cận trên.</translation>
     </message>
@@ -8699,6 +8845,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Records in</source>
         <translation>Bản ghi vào</translation>
+    </message>
+    <message>
+        <source>Show client</source>
+        <translation>Xem máy khách</translation>
+    </message>
+    <message>
+        <source>%1 of %2 used. The forecast uses the produce rate of the last minutes and each topic&apos;s retention.</source>
+        <translation>Đã dùng %1 trên %2. Dự báo dựa vào tốc độ ghi trong vài phút gần đây và thời gian lưu giữ của từng topic.</translation>
     </message>
 </context>
 <context>
@@ -8785,10 +8939,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Select a user or a role first.</source>
         <translation>Hãy chọn một người dùng hoặc vai trò trước.</translation>
-    </message>
-    <message>
-        <source>✓ allowed</source>
-        <translation>✓ được phép</translation>
     </message>
     <message>
         <source>Add a user or a role</source>
@@ -8906,6 +9056,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>The AWS endpoint is off, so this profile works for Kafka clients only. Enable the endpoint under AWS account to use it with the AWS CLI.</source>
         <translation>AWS endpoint đang tắt, nên profile này chỉ dùng được cho client Kafka. Hãy bật endpoint trong Tài khoản AWS để dùng với AWS CLI.</translation>
     </message>
+    <message>
+        <source>allowed</source>
+        <translation>được phép</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
 </context>
 <context>
     <name>ui::InferDialog</name>
@@ -8991,6 +9149,69 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Riparium downloads this version into your cache folder and verifies its checksums. It needs no root, and you can remove it under Edit &gt; Preferences.</source>
         <translation>Riparium tải phiên bản này vào thư mục cache của bạn và kiểm tra checksum. Không cần quyền root, và bạn có thể gỡ nó trong Sửa &gt; Tùy chọn.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::InternalItems</name>
+    <message>
+        <source>SQL query %1: %2</source>
+        <translation>Truy vấn SQL %1: %2</translation>
+    </message>
+    <message>
+        <source>SQL query %1</source>
+        <translation>Truy vấn SQL %1</translation>
+    </message>
+    <message>
+        <source>SQL push query</source>
+        <translation>Truy vấn push SQL</translation>
+    </message>
+    <message>
+        <source>SQL server: statements</source>
+        <translation>Máy chủ SQL: câu lệnh</translation>
+    </message>
+    <message>
+        <source>SQL server</source>
+        <translation>Máy chủ SQL</translation>
+    </message>
+    <message>
+        <source>MSK Connect workers of %1</source>
+        <translation>Worker MSK Connect của %1</translation>
+    </message>
+    <message>
+        <source>Connect workers: %1</source>
+        <translation>Worker Connect: %1</translation>
+    </message>
+    <message>
+        <source>Connect workers</source>
+        <translation>Worker Connect</translation>
+    </message>
+    <message>
+        <source>Lambda mapping %1</source>
+        <translation>Ánh xạ Lambda %1</translation>
+    </message>
+    <message>
+        <source>Firehose stream %1</source>
+        <translation>Luồng Firehose %1</translation>
+    </message>
+    <message>
+        <source>Schema Registry</source>
+        <translation>Schema Registry</translation>
+    </message>
+    <message>
+        <source>Tiered storage: metadata</source>
+        <translation>Lưu trữ phân tầng: metadata</translation>
+    </message>
+    <message>
+        <source>Copy: checkpoints</source>
+        <translation>Sao chép: checkpoint</translation>
+    </message>
+    <message>
+        <source>Apply document: progress</source>
+        <translation>Áp dụng tài liệu: tiến độ</translation>
     </message>
 </context>
 <context>
@@ -9250,6 +9471,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Anyone who has %1 can decrypt the cluster.</source>
         <translation>Ai có %1 đều giải mã được cụm.</translation>
     </message>
+    <message>
+        <source>Choose the key file.</source>
+        <translation>Hãy chọn tệp khóa.</translation>
+    </message>
 </context>
 <context>
     <name>ui::LatencyBar</name>
@@ -9299,65 +9524,6 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::LatencyDialog</name>
-    <message>
-        <source>Latency between AZs</source>
-        <translation>Độ trễ giữa các AZ</translation>
-    </message>
-    <message>
-        <source>to AZ %1</source>
-        <translation>tới AZ %1</translation>
-    </message>
-    <message>
-        <source>from AZ %1</source>
-        <translation>từ AZ %1</translation>
-    </message>
-    <message>
-        <source>Heal all links</source>
-        <translation>Nối lại mọi liên kết</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
-        <source>Latency %1</source>
-        <translation>Độ trễ %1</translation>
-    </message>
-    <message>
-        <source>Loss and bandwidth %1</source>
-        <translation>Mất gói và băng thông %1</translation>
-    </message>
-    <message>
-        <source>✕ cut</source>
-        <translation>✕ đã cắt</translation>
-    </message>
-    <message>
-        <source>%1 loss</source>
-        <translation>mất %1</translation>
-    </message>
-    <message>
-        <source>≤ %1</source>
-        <translation>≤ %1</translation>
-    </message>
-    <message>
-        <source>idle</source>
-        <translation>nhàn rỗi</translation>
-    </message>
-    <message>
-        <source>Latency added to traffic from the row&apos;s AZ to the column&apos;s AZ. AWS quotes about 0.5 ms between AZs in one Region.</source>
-        <translation>Độ trễ thêm vào lưu lượng từ AZ ở hàng đến AZ ở cột. Theo AWS, giữa các AZ trong một vùng là khoảng 0,5 ms.</translation>
-    </message>
-    <message>
-        <source>Apply to both directions</source>
-        <translation>Áp dụng cho cả hai chiều</translation>
-    </message>
-</context>
-<context>
     <name>ui::LayoutDraft</name>
     <message>
         <source>preset changed</source>
@@ -9392,34 +9558,26 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
-    <name>ui::LinkDialog</name>
+    <name>ui::LinkDialogs</name>
     <message>
-        <source>Link AZ %1 – AZ %2</source>
-        <translation>Liên kết AZ %1 – AZ %2</translation>
-    </message>
-    <message>
-        <source>Latency each way</source>
-        <translation>Độ trễ mỗi chiều</translation>
-    </message>
-    <message>
-        <source>Loss</source>
-        <translation>Mất gói</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>Băng thông</translation>
-    </message>
-    <message>
-        <source>Set link</source>
-        <translation>Đặt liên kết</translation>
+        <source>Latency</source>
+        <translation>Độ trễ</translation>
     </message>
     <message>
         <source> ms</source>
         <translation> ms</translation>
     </message>
     <message>
+        <source>Loss</source>
+        <translation>Mất gói</translation>
+    </message>
+    <message>
         <source> %</source>
         <translation> %</translation>
+    </message>
+    <message>
+        <source>Bandwidth</source>
+        <translation>Băng thông</translation>
     </message>
     <message>
         <source> MB/s</source>
@@ -9434,20 +9592,32 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cắt</translation>
     </message>
     <message>
+        <source>✕ cut</source>
+        <translation>✕ đã cắt</translation>
+    </message>
+    <message>
+        <source>%1 loss</source>
+        <translation>mất %1</translation>
+    </message>
+    <message>
+        <source>≤ %1</source>
+        <translation>≤ %1</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation>nhàn rỗi</translation>
+    </message>
+    <message>
         <source>Latency %1</source>
         <translation>Độ trễ %1</translation>
     </message>
     <message>
-        <source>Loss %1</source>
-        <translation>Mất gói %1</translation>
+        <source>Loss and bandwidth %1</source>
+        <translation>Mất gói và băng thông %1</translation>
     </message>
     <message>
-        <source>Bandwidth %1</source>
-        <translation>Băng thông %1</translation>
-    </message>
-    <message>
-        <source>Cut %1</source>
-        <translation>Cắt %1</translation>
+        <source>Link AZ %1 – AZ %2</source>
+        <translation>Liên kết AZ %1 – AZ %2</translation>
     </message>
     <message>
         <source>Affects all traffic between the two AZs: replication, the metadata quorum and cross-AZ clients. Packet loss appears as TCP retransmission delay.</source>
@@ -9456,6 +9626,34 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Same in both directions</source>
         <translation>Hai chiều như nhau</translation>
+    </message>
+    <message>
+        <source>Set link</source>
+        <translation>Đặt liên kết</translation>
+    </message>
+    <message>
+        <source>Latency between AZs</source>
+        <translation>Độ trễ giữa các AZ</translation>
+    </message>
+    <message>
+        <source>Latency added to traffic from the row&apos;s AZ to the column&apos;s AZ. AWS quotes about 0.5 ms between AZs in one Region.</source>
+        <translation>Độ trễ thêm vào lưu lượng từ AZ ở hàng đến AZ ở cột. Theo AWS, giữa các AZ trong một vùng là khoảng 0,5 ms.</translation>
+    </message>
+    <message>
+        <source>Apply to both directions</source>
+        <translation>Áp dụng cho cả hai chiều</translation>
+    </message>
+    <message>
+        <source>to AZ %1</source>
+        <translation>tới AZ %1</translation>
+    </message>
+    <message>
+        <source>from AZ %1</source>
+        <translation>từ AZ %1</translation>
+    </message>
+    <message>
+        <source>Heal all links</source>
+        <translation>Nối lại mọi liên kết</translation>
     </message>
 </context>
 <context>
@@ -9494,38 +9692,46 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::ListenerPicture</name>
+    <name>ui::ListenerForm</name>
     <message>
-        <source>no client certificates</source>
-        <translation>không cần chứng chỉ client</translation>
+        <source>Listener</source>
+        <translation>Listener</translation>
     </message>
     <message>
-        <source>client certificates accepted</source>
-        <translation>nhận chứng chỉ client</translation>
+        <source>Port</source>
+        <translation>Cổng</translation>
     </message>
     <message>
-        <source>client certificates required</source>
-        <translation>bắt buộc chứng chỉ client</translation>
+        <source>Clients need</source>
+        <translation>Máy khách cần</translation>
     </message>
     <message>
-        <source>1 broker</source>
-        <translation>1 broker</translation>
-    </message>
-    <message>
-        <source>%1 brokers</source>
-        <translation>%1 broker</translation>
-    </message>
-    <message>
-        <source>this machine only</source>
-        <translation>chỉ máy này</translation>
+        <source>State</source>
+        <translation>Trạng thái</translation>
     </message>
     <message>
         <source>Client certificates</source>
         <translation>Chứng chỉ máy khách</translation>
     </message>
     <message>
-        <source>Inter-broker TLS</source>
-        <translation>TLS giữa các broker</translation>
+        <source>not requested</source>
+        <translation>không yêu cầu</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>chấp nhận</translation>
+    </message>
+    <message>
+        <source>required</source>
+        <translation>bắt buộc</translation>
+    </message>
+    <message>
+        <source>Reachable from</source>
+        <translation>Truy cập được từ</translation>
+    </message>
+    <message>
+        <source>this machine only</source>
+        <translation>chỉ máy này</translation>
     </message>
     <message>
         <source>also containers</source>
@@ -9536,8 +9742,44 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>cả mạng cục bộ</translation>
     </message>
     <message>
-        <source>Reachable from</source>
-        <translation>Truy cập được từ</translation>
+        <source>Inter-broker TLS</source>
+        <translation>TLS giữa các broker</translation>
+    </message>
+    <message>
+        <source>Mutual TLS on the TLS listener.</source>
+        <translation>TLS hai chiều trên listener TLS.</translation>
+    </message>
+    <message>
+        <source>Between brokers</source>
+        <translation>Giữa các broker</translation>
+    </message>
+    <message>
+        <source>public: %1 · local: %2</source>
+        <translation>công khai: %1 · cục bộ: %2</translation>
+    </message>
+    <message>
+        <source>On after Apply</source>
+        <translation>Bật sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Off after Apply</source>
+        <translation>Tắt sau khi áp dụng</translation>
+    </message>
+    <message>
+        <source>Not listening</source>
+        <translation>Không lắng nghe</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Tắt</translation>
+    </message>
+    <message>
+        <source>Listening</source>
+        <translation>Đang lắng nghe</translation>
+    </message>
+    <message>
+        <source>Still listening</source>
+        <translation>Vẫn lắng nghe</translation>
     </message>
     <message>
         <source>This machine had no address on that network at startup. Restart the cluster when it has one.</source>
@@ -9552,28 +9794,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Mọi container trên máy này truy cập được mọi listener đang bật. Xem địa chỉ ở Cấu hình máy khách.</translation>
     </message>
     <message>
-        <source>public: %1 · local: %2</source>
-        <translation>công khai: %1 · cục bộ: %2</translation>
-    </message>
-    <message>
-        <source>Security: %1</source>
-        <translation>Bảo mật: %1</translation>
-    </message>
-    <message>
-        <source>disabled</source>
-        <translation>đã tắt</translation>
-    </message>
-    <message>
-        <source>still listening</source>
-        <translation>vẫn đang nghe</translation>
-    </message>
-    <message>
-        <source>enabled after Apply</source>
-        <translation>bật sau khi Áp dụng</translation>
-    </message>
-    <message>
-        <source>disabled after Apply</source>
-        <translation>tắt sau khi Áp dụng</translation>
+        <source>Applications in containers cannot connect to 127.x.</source>
+        <translation>Ứng dụng trong container không kết nối được tới 127.x.</translation>
     </message>
     <message>
         <source>Nodes authenticate each other with certificates.</source>
@@ -9582,10 +9804,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Replication and election traffic is unencrypted.</source>
         <translation>Lưu lượng sao chép và bầu chọn không được mã hóa.</translation>
-    </message>
-    <message>
-        <source>Applications in containers cannot connect to 127.x.</source>
-        <translation>Ứng dụng trong container không kết nối được tới 127.x.</translation>
     </message>
 </context>
 <context>
@@ -9852,10 +10070,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>ghi %1 · đọc %2</translation>
     </message>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
     </message>
@@ -9904,14 +10118,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>không phản hồi</translation>
     </message>
     <message>
-        <source>Records not yet consumed</source>
-        <translation>Bản ghi chưa được đọc</translation>
-    </message>
-    <message>
-        <source>Duplicates: records redelivered to the group or written to the topic twice</source>
-        <translation>Trùng lặp: bản ghi được giao lại cho group hoặc được ghi vào topic hai lần</translation>
-    </message>
-    <message>
         <source>Acknowledged records that the group never received</source>
         <translation>Bản ghi đã xác nhận mà group không nhận được</translation>
     </message>
@@ -9928,118 +10134,24 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Chạy producer và consumer thật, gây sự cố và xem tác động: độ trễ, lỗi, bản ghi bị mất hoặc trùng.</translation>
     </message>
     <message>
-        <source>Duplicates</source>
-        <translation>Trùng</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LogDock</name>
-    <message>
-        <source>Copy</source>
-        <translation>Chép</translation>
+        <source>Redelivered</source>
+        <translation>Giao lại</translation>
     </message>
     <message>
-        <source>Copy the lines shown</source>
-        <translation>Chép các dòng đang hiện</translation>
+        <source>Duplicated</source>
+        <translation>Ghi trùng</translation>
     </message>
     <message>
-        <source>Clear</source>
-        <translation>Xóa hết</translation>
+        <source>Records of its partitions that it has not read yet, whatever it has committed</source>
+        <translation>Các bản ghi trong partition của nó mà nó chưa đọc, bất kể đã commit đến đâu</translation>
     </message>
     <message>
-        <source>Warnings and errors</source>
-        <translation>Cảnh báo và lỗi</translation>
+        <source>Records that a member of the group had already read</source>
+        <translation>Các bản ghi mà một thành viên của nhóm đã đọc rồi</translation>
     </message>
     <message>
-        <source>Errors</source>
-        <translation>Lỗi</translation>
-    </message>
-    <message>
-        <source>Filter lines</source>
-        <translation>Lọc dòng</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>Tạm dừng</translation>
-    </message>
-    <message>
-        <source>Log lines</source>
-        <translation>Các dòng nhật ký</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Tiếp tục</translation>
-    </message>
-    <message>
-        <source>Clear the log</source>
-        <translation>Xóa log</translation>
-    </message>
-    <message>
-        <source>Minimum level</source>
-        <translation>Mức tối thiểu</translation>
-    </message>
-    <message>
-        <source>All levels</source>
-        <translation>Mọi mức</translation>
-    </message>
-    <message>
-        <source>Debug and above</source>
-        <translation>Debug trở lên</translation>
-    </message>
-    <message>
-        <source>Info and above</source>
-        <translation>Info trở lên</translation>
-    </message>
-    <message>
-        <source>Pause the display. Up to 10,000 new lines are buffered</source>
-        <translation>Tạm dừng hiển thị. Giữ tạm tối đa 10.000 dòng mới</translation>
-    </message>
-    <message>
-        <source>%1 lines buffered</source>
-        <translation>%1 dòng đang chờ</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LogModel</name>
-    <message>
-        <source>trace</source>
-        <translation>vết</translation>
-    </message>
-    <message>
-        <source>debug</source>
-        <translation>gỡ lỗi</translation>
-    </message>
-    <message>
-        <source>info</source>
-        <translation>thông tin</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>cảnh báo</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>lỗi</translation>
-    </message>
-    <message>
-        <source>event</source>
-        <translation>sự kiện</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Thời gian</translation>
-    </message>
-    <message>
-        <source>Level</source>
-        <translation>Mức</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Nguồn</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Message</translation>
+        <source>Records that were written to the topic twice</source>
+        <translation>Các bản ghi được ghi vào topic hai lần</translation>
     </message>
 </context>
 <context>
@@ -10248,10 +10360,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xem trên dòng thời gian</translation>
     </message>
     <message>
-        <source>Levels…</source>
-        <translation>Mức…</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <translation>Log</translation>
     </message>
@@ -10262,10 +10370,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>All categories</source>
         <translation>Mọi loại</translation>
-    </message>
-    <message>
-        <source>Search (Ctrl+F)</source>
-        <translation>Tìm (Ctrl+F)</translation>
     </message>
     <message>
         <source>Search the logs</source>
@@ -10328,10 +10432,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có dòng nào khớp</translation>
     </message>
     <message>
-        <source>Healthy brokers log little. Use Levels… for more detail.</source>
-        <translation>Broker khỏe ghi ít log. Dùng Mức… để xem chi tiết hơn.</translation>
-    </message>
-    <message>
         <source>Showing the newest %1 lines. Filters search the whole log.</source>
         <translation>Đang hiện %1 dòng mới nhất. Bộ lọc tìm trong toàn bộ log.</translation>
     </message>
@@ -10344,8 +10444,32 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Hãy cấu hình việc chuyển nhật ký trên chính cluster đó.</translation>
     </message>
     <message>
-        <source>Kafka&apos;s protocol gives no access to broker logs. This log has the changes that Riparium has observed.</source>
-        <translation>Giao thức Kafka không cho phép đọc nhật ký của broker. Nhật ký này ghi các thay đổi mà Riparium quan sát được.</translation>
+        <source>Clear</source>
+        <translation>Xóa hết</translation>
+    </message>
+    <message>
+        <source>Hide the lines shown. The log keeps them</source>
+        <translation>Ẩn các dòng đang hiển thị. Log vẫn giữ chúng</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Levels</source>
+        <translation>Mức</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s protocol gives no access to broker logs. The cluster&apos;s log has the changes that Riparium has observed.</source>
+        <translation>Giao thức Kafka không cho truy cập log của broker. Log của cụm có các thay đổi mà Riparium đã quan sát được.</translation>
+    </message>
+    <message>
+        <source>This program</source>
+        <translation>Chương trình này</translation>
+    </message>
+    <message>
+        <source>Healthy brokers log little. Use Levels for more detail.</source>
+        <translation>Broker khỏe ghi ít log. Dùng Mức để xem chi tiết hơn.</translation>
     </message>
 </context>
 <context>
@@ -10385,41 +10509,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Stop %1 and the process that runs it?</source>
         <translation>Dừng %1 và tiến trình đang chạy nó?</translation>
-    </message>
-</context>
-<context>
-    <name>ui::MaintenanceDialog</name>
-    <message>
-        <source>Restart the brokers one by one?</source>
-        <translation>Khởi động lại lần lượt từng broker?</translation>
-    </message>
-    <message>
-        <source>Each broker stays down</source>
-        <translation>Mỗi broker ngừng chạy</translation>
-    </message>
-    <message>
-        <source>only while it restarts</source>
-        <translation>chỉ trong lúc khởi động lại</translation>
-    </message>
-    <message>
-        <source>for 1 minute</source>
-        <translation>trong 1 phút</translation>
-    </message>
-    <message>
-        <source>for %1 minutes</source>
-        <translation>trong %1 phút</translation>
-    </message>
-    <message>
-        <source>Rolling restart</source>
-        <translation>Khởi động lại luân phiên</translation>
-    </message>
-    <message>
-        <source>Simulates MSK patching: the next broker restarts once all replicas are back in sync. On MSK, each broker is down for 5 to 15 minutes.</source>
-        <translation>Mô phỏng việc vá lỗi của MSK: broker kế tiếp khởi động lại khi mọi bản sao đã đồng bộ. Trên MSK, mỗi broker ngừng 5 đến 15 phút.</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Khởi động</translation>
     </message>
 </context>
 <context>
@@ -10559,10 +10648,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Secret ARN</source>
         <translation>ARN của secret</translation>
-    </message>
-    <message>
-        <source>Only SASL/SCRAM and mTLS use a secret.</source>
-        <translation>Chỉ SASL/SCRAM và mTLS dùng secret.</translation>
     </message>
 </context>
 <context>
@@ -11044,14 +11129,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Trạng thái</translation>
     </message>
     <message>
-        <source>Cluster type</source>
-        <translation>Loại cụm</translation>
-    </message>
-    <message>
-        <source>Apache Kafka version</source>
-        <translation>Phiên bản Apache Kafka</translation>
-    </message>
-    <message>
         <source>Broker type</source>
         <translation>Loại broker</translation>
     </message>
@@ -11076,16 +11153,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Chứng chỉ máy khách</translation>
     </message>
     <message>
-        <source>Monitoring</source>
-        <translation>Giám sát</translation>
-    </message>
-    <message>
         <source>Configuration</source>
         <translation>Cấu hình</translation>
-    </message>
-    <message>
-        <source>Current version</source>
-        <translation>Phiên bản hiện tại</translation>
     </message>
     <message>
         <source>Summary</source>
@@ -11106,10 +11175,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Export</source>
         <translation>Xuất</translation>
-    </message>
-    <message>
-        <source>Property</source>
-        <translation>Thuộc tính</translation>
     </message>
     <message>
         <source>Value</source>
@@ -11160,10 +11225,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>văn bản đã xuất</translation>
     </message>
     <message>
-        <source>Bootstrap, %1</source>
-        <translation>Bootstrap, %1</translation>
-    </message>
-    <message>
         <source>plaintext</source>
         <translation>plaintext</translation>
     </message>
@@ -11180,16 +11241,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Hoàn tác</translation>
     </message>
     <message>
-        <source>State reason</source>
-        <translation>Lý do trạng thái</translation>
-    </message>
-    <message>
         <source>GiB per broker</source>
         <translation>GiB mỗi broker</translation>
-    </message>
-    <message>
-        <source>Client encryption</source>
-        <translation>Mã hóa máy khách</translation>
     </message>
     <message>
         <source>Inter-broker TLS</source>
@@ -11198,18 +11251,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>KMS key</source>
         <translation>Khóa KMS</translation>
-    </message>
-    <message>
-        <source>API call</source>
-        <translation>Lệnh gọi API</translation>
-    </message>
-    <message>
-        <source>the AWS CLI command for this value</source>
-        <translation>lệnh AWS CLI cho giá trị này</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>Started</source>
@@ -11246,6 +11287,46 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Storage mode</source>
         <translation>Chế độ lưu trữ</translation>
+    </message>
+    <message>
+        <source>Brokers and storage</source>
+        <translation>Broker và lưu trữ</translation>
+    </message>
+    <message>
+        <source>Access control</source>
+        <translation>Kiểm soát truy cập</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Mã hóa</translation>
+    </message>
+    <message>
+        <source>Client connections</source>
+        <translation>Kết nối của client</translation>
+    </message>
+    <message>
+        <source>Monitoring and configuration</source>
+        <translation>Giám sát và cấu hình</translation>
+    </message>
+    <message>
+        <source>CloudWatch metrics</source>
+        <translation>Chỉ số CloudWatch</translation>
+    </message>
+    <message>
+        <source>Cluster version</source>
+        <translation>Phiên bản cụm</translation>
+    </message>
+    <message>
+        <source>TLS or plaintext</source>
+        <translation>TLS hoặc plaintext</translation>
+    </message>
+    <message>
+        <source>Bootstrap brokers, %1</source>
+        <translation>Bootstrap broker, %1</translation>
+    </message>
+    <message>
+        <source>AWS CLI command</source>
+        <translation>Lệnh AWS CLI</translation>
     </message>
 </context>
 <context>
@@ -11404,6 +11485,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Connections that match no rule are rejected. Local programs connect from 127.0.0.1. The cluster&apos;s own nodes are always allowed.</source>
         <translation>Kết nối không khớp quy tắc nào sẽ bị từ chối. Chương trình cục bộ kết nối từ 127.0.0.1. Các node của cụm luôn được phép.</translation>
     </message>
+    <message>
+        <source>Enter an address or a range.</source>
+        <translation>Hãy nhập một địa chỉ hoặc một dải.</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -11427,10 +11512,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>High availability × 2</source>
         <translation>Sẵn sàng cao × 2</translation>
     </message>
-    <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
     <message numerus="yes">
         <source>%n availability zone(s)</source>
         <translation>
@@ -11450,16 +11531,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Thư mục dữ liệu</translation>
     </message>
     <message>
-        <source>Availability zones</source>
-        <translation>Vùng sẵn sàng (AZ)</translation>
-    </message>
-    <message>
         <source>Storage per broker</source>
         <translation>Lưu trữ mỗi broker</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
     </message>
     <message>
         <source>Create</source>
@@ -11468,10 +11541,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Create and start</source>
         <translation>Tạo và khởi động</translation>
-    </message>
-    <message>
-        <source>not writable: choose another folder</source>
-        <translation>không ghi được: hãy chọn thư mục khác</translation>
     </message>
     <message>
         <source>%1 free</source>
@@ -11494,10 +11563,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         </translation>
     </message>
     <message>
-        <source>The data folder cannot be written: choose another one.</source>
-        <translation>Không ghi được vào thư mục dữ liệu: hãy chọn thư mục khác.</translation>
-    </message>
-    <message>
         <source>Undo: %1</source>
         <translation>Hoàn tác: %1</translation>
     </message>
@@ -11510,20 +11575,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Chọn loại máy, phiên bản, dung lượng và kiểm soát truy cập, rồi xem giá</translation>
     </message>
     <message>
-        <source>Require TLS and client authentication</source>
-        <translation>Yêu cầu TLS và xác thực máy khách</translation>
-    </message>
-    <message>
         <source>You can change listeners, users and ACLs later on the Security page.</source>
         <translation>Bạn có thể đổi listener, người dùng và ACL sau ở trang Bảo mật.</translation>
     </message>
     <message>
         <source>This cluster already exists. Choose another name, or open it.</source>
         <translation>Cụm này đã tồn tại. Hãy chọn tên khác hoặc mở nó.</translation>
-    </message>
-    <message>
-        <source>Data is stored in Kafka&apos;s log format in %1.</source>
-        <translation>Dữ liệu được lưu theo định dạng log của Kafka trong %1.</translation>
     </message>
     <message>
         <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
@@ -11534,8 +11591,48 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Lưu trữ phân tầng</translation>
     </message>
     <message>
-        <source>Lets topics move old segments to a folder or to S3 (remote.log.storage.system.enable). You can also enable it later on the Storage page.</source>
-        <translation>Cho phép topic chuyển segment cũ sang thư mục hoặc S3 (remote.log.storage.system.enable). Bạn cũng có thể bật sau ở trang Lưu trữ.</translation>
+        <source>This folder cannot be written. Choose another one.</source>
+        <translation>Không ghi được vào thư mục này. Hãy chọn thư mục khác.</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <translation>Mẫu</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>Vùng</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dịch vụ</translation>
+    </message>
+    <message>
+        <source>Security and storage</source>
+        <translation>Bảo mật và lưu trữ</translation>
+    </message>
+    <message>
+        <source>Require TLS and authentication</source>
+        <translation>Bắt buộc TLS và xác thực</translation>
+    </message>
+    <message>
+        <source>Clients need a password or a certificate.</source>
+        <translation>Máy khách cần mật khẩu hoặc chứng chỉ.</translation>
+    </message>
+    <message>
+        <source>Moves old segments to a folder or to S3.</source>
+        <translation>Chuyển segment cũ sang thư mục hoặc S3.</translation>
+    </message>
+    <message>
+        <source>Sets remote.log.storage.system.enable. You can also enable it later on the Storage page.</source>
+        <translation>Đặt remote.log.storage.system.enable. Bạn cũng có thể bật sau trên trang Lưu trữ.</translation>
+    </message>
+    <message>
+        <source>Refuse writes on a full volume</source>
+        <translation>Từ chối ghi khi ổ đĩa đầy</translation>
+    </message>
+    <message>
+        <source>Enforces the storage size, as MSK does.</source>
+        <translation>Áp đặt giới hạn dung lượng, như MSK.</translation>
     </message>
 </context>
 <context>
@@ -11685,10 +11782,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>No committed offsets</source>
         <translation>Chưa có offset nào được commit</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>Select a partition first.</source>
@@ -11883,10 +11976,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Giải mã và xuất</translation>
     </message>
     <message>
-        <source>New size in GiB (now %1). As on MSK, storage can only grow.</source>
-        <translation>Dung lượng mới tính bằng GiB (hiện %1). Như trên MSK, dung lượng chỉ có thể tăng.</translation>
-    </message>
-    <message>
         <source>Reassign partitions…</source>
         <translation>Gán lại partition…</translation>
     </message>
@@ -11903,24 +11992,64 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Xuất sang Apache Kafka…</translation>
     </message>
     <message>
-        <source>Show partitions</source>
-        <translation>Xem các partition</translation>
-    </message>
-    <message>
-        <source>Show dashboard</source>
-        <translation>Xem bảng số liệu</translation>
-    </message>
-    <message>
-        <source>Show configuration</source>
-        <translation>Xem cấu hình</translation>
-    </message>
-    <message>
         <source>Apache Kafka</source>
         <translation>Apache Kafka</translation>
     </message>
     <message>
         <source>The configuration with which Apache Kafka starts on this data folder, with its records, users and ACLs. Leaves out the services that Riparium runs beside the brokers.</source>
         <translation>Cấu hình để Apache Kafka khởi động trên thư mục dữ liệu này, cùng bản ghi, người dùng và ACL. Không gồm các dịch vụ mà Riparium chạy bên cạnh broker.</translation>
+    </message>
+    <message>
+        <source>Restart the brokers one by one?</source>
+        <translation>Khởi động lại lần lượt từng broker?</translation>
+    </message>
+    <message>
+        <source>Simulates MSK patching: the next broker restarts once all replicas are back in sync. On MSK, each broker is down for 5 to 15 minutes.</source>
+        <translation>Mô phỏng việc vá lỗi của MSK: broker kế tiếp khởi động lại khi mọi bản sao đã đồng bộ. Trên MSK, mỗi broker ngừng 5 đến 15 phút.</translation>
+    </message>
+    <message>
+        <source>only while it restarts</source>
+        <translation>chỉ trong lúc khởi động lại</translation>
+    </message>
+    <message>
+        <source>for 1 minute</source>
+        <translation>trong 1 phút</translation>
+    </message>
+    <message>
+        <source>for %1 minutes</source>
+        <translation>trong %1 phút</translation>
+    </message>
+    <message>
+        <source>Each broker stays down</source>
+        <translation>Mỗi broker ngừng chạy</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Khởi động</translation>
+    </message>
+    <message>
+        <source>The volume has %1 GiB. As on MSK, storage can only grow.</source>
+        <translation>Ổ đĩa có %1 GiB. Như trên MSK, dung lượng chỉ có thể tăng.</translation>
+    </message>
+    <message>
+        <source>New size</source>
+        <translation>Dung lượng mới</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Hiện</translation>
+    </message>
+    <message>
+        <source>Partitions</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Dashboard</source>
+        <translation>Bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
     </message>
 </context>
 <context>
@@ -11968,6 +12097,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Consumer group</source>
         <translation>Consumer group</translation>
     </message>
+    <message>
+        <source>Continue</source>
+        <translation>Tiếp tục</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageList</name>
@@ -11993,6 +12126,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Could not write %1: %2</source>
         <translation>Không ghi được %1: %2</translation>
+    </message>
+    <message>
+        <source>Start the cluster</source>
+        <translation>Khởi động cụm</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
     </message>
 </context>
 <context>
@@ -12303,14 +12448,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Partition</translation>
     </message>
     <message>
-        <source>Filter by name (Ctrl+F)</source>
-        <translation>Lọc theo tên (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter partitions by name</source>
-        <translation>Lọc partition theo tên</translation>
-    </message>
-    <message>
         <source>All</source>
         <translation>Tất cả</translation>
     </message>
@@ -12387,14 +12524,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có partition để hiện</translation>
     </message>
     <message>
-        <source>The cluster is not running.</source>
-        <translation>Cụm không chạy.</translation>
-    </message>
-    <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>%1 of %2 partitions are not healthy</source>
         <translation>%1 trong %2 partition không ổn</translation>
     </message>
@@ -12409,6 +12538,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>No matching partitions</source>
         <translation>Không có partition nào khớp</translation>
+    </message>
+    <message>
+        <source>Filter partitions</source>
+        <translation>Lọc partition</translation>
     </message>
 </context>
 <context>
@@ -12434,10 +12567,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Tăng số partition. Khóa có thể chuyển sang partition khác</translation>
     </message>
     <message>
-        <source>%1 has %2 partitions. Keys may map to other partitions afterwards,
-and the count cannot be reduced. New partition count:</source>
-        <translation>%1 có %2 partition. Sau đó khóa có thể chuyển sang partition khác,
-và không thể giảm số lượng. Số partition mới:</translation>
+        <source>No partitions to show</source>
+        <translation>Không có partition để hiện</translation>
+    </message>
+    <message>
+        <source>%1 has %2 partitions. Keys may map to other partitions afterwards, and the count cannot be reduced.</source>
+        <translation>%1 có %2 partition. Sau đó khóa có thể ứng với partition khác, và không thể giảm số partition.</translation>
+    </message>
+    <message>
+        <source>New partition count</source>
+        <translation>Số partition mới</translation>
     </message>
 </context>
 <context>
@@ -12513,6 +12652,14 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Choose Text to send without a schema. The registry failed: %1</source>
         <translation>Chọn Văn bản để gửi không dùng schema. Registry gặp lỗi: %1</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
     </message>
 </context>
 <context>
@@ -12621,6 +12768,18 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>This batch wrote no object.</source>
         <translation>Batch này không ghi đối tượng nào.</translation>
     </message>
+    <message>
+        <source>Lambda function, invoked from %1</source>
+        <translation>Hàm Lambda, được gọi từ %1</translation>
+    </message>
+    <message>
+        <source>Firehose stream from %1 to %2</source>
+        <translation>Luồng Firehose từ %1 đến %2</translation>
+    </message>
+    <message>
+        <source>AWS state</source>
+        <translation>Trạng thái AWS</translation>
+    </message>
 </context>
 <context>
     <name>ui::PipelineDialog</name>
@@ -12709,13 +12868,29 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>%1 buffered, delivered in %2 at the latest.</source>
         <translation>%1 trong bộ đệm, sẽ được chuyển đi chậm nhất sau %2.</translation>
     </message>
+    <message>
+        <source>AWS state: %1</source>
+        <translation>Trạng thái AWS: %1</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Đã tắt</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Đang lỗi</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Đang chạy</translation>
+    </message>
+    <message>
+        <source>Updating</source>
+        <translation>Đang cập nhật</translation>
+    </message>
 </context>
 <context>
     <name>ui::PipelinesPage</name>
-    <message>
-        <source>%1, with a problem</source>
-        <translation>%1, có vấn đề</translation>
-    </message>
     <message>
         <source>Records whose offsets are not committed yet</source>
         <translation>Các bản ghi có offset chưa được commit</translation>
@@ -12805,10 +12980,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Event source mapping gọi một hàm Lambda, lệnh cục bộ hoặc URL cục bộ với các bản ghi của topic. Stream Firehose ghi chúng vào S3. Pipeline tạo bằng AWS CLI hoặc Terraform cũng xuất hiện ở đây.</translation>
     </message>
     <message>
-        <source>Select a pipeline first.</source>
-        <translation>Hãy chọn một pipeline trước.</translation>
-    </message>
-    <message>
         <source>As on AWS, a Firehose stream cannot be disabled.</source>
         <translation>Như trên AWS, không thể tắt stream Firehose.</translation>
     </message>
@@ -12847,6 +13018,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Lambda and Firehose</source>
         <translation>Lambda và Firehose</translation>
+    </message>
+    <message>
+        <source>Records that are being retried, or were given up</source>
+        <translation>Các bản ghi đang được thử lại, hoặc đã bị bỏ</translation>
     </message>
 </context>
 <context>
@@ -12896,10 +13071,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Tệp, hoặc group:artifact:version</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
         <source>Plugins (*.jar *.zip)</source>
         <translation>Plugin (*.jar *.zip)</translation>
     </message>
@@ -12910,6 +13081,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Choose a file, or enter Maven coordinates.</source>
         <translation>Hãy chọn tệp hoặc nhập tọa độ Maven.</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>Plugin</translation>
     </message>
 </context>
 <context>
@@ -12987,10 +13162,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Không tải được danh sách plugin</translation>
     </message>
     <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
-    </message>
-    <message>
         <source>No plugin matches the filter</source>
         <translation>Không có plugin nào khớp bộ lọc</translation>
     </message>
@@ -13049,20 +13220,12 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Dừng các cụm</translation>
     </message>
     <message>
-        <source>Switch to a local cluster first.</source>
-        <translation>Hãy chuyển sang một cụm cục bộ trước.</translation>
-    </message>
-    <message>
         <source>Preferences</source>
         <translation>Tùy chọn</translation>
     </message>
     <message>
         <source>General</source>
         <translation>Chung</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
     </message>
 </context>
 <context>
@@ -13606,6 +13769,122 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>writes continue and uncopied segments stay on the brokers, but remote reads can fail</source>
         <translation>vẫn ghi được và segment chưa sao chép vẫn ở trên broker, nhưng đọc từ xa có thể thất bại</translation>
     </message>
+    <message>
+        <source>Client %1 is failing: %2</source>
+        <translation>Máy khách %1 đang lỗi: %2</translation>
+    </message>
+    <message>
+        <source>Client %1 is degraded: %2</source>
+        <translation>Máy khách %1 bị suy giảm: %2</translation>
+    </message>
+    <message>
+        <source>Show client</source>
+        <translation>Xem máy khách</translation>
+    </message>
+    <message>
+        <source>More unhealthy clients: %1</source>
+        <translation>Máy khách không ổn khác: %1</translation>
+    </message>
+    <message>
+        <source>Show denied requests</source>
+        <translation>Hiện yêu cầu bị từ chối</translation>
+    </message>
+    <message>
+        <source>Show group</source>
+        <translation>Xem nhóm</translation>
+    </message>
+    <message>
+        <source>(no client.id)</source>
+        <translation>(không có client.id)</translation>
+    </message>
+    <message>
+        <source>Denied</source>
+        <translation>Bị từ chối</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>requests for topic %1 fail with %2</source>
+        <translation>yêu cầu tới topic %1 thất bại với %2</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Không phản hồi</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because AZ %2 is cut off</source>
+        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond, because broker %2 is unreachable</source>
+        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
+    </message>
+    <message>
+        <source>topic %1 does not respond</source>
+        <translation>topic %1 không phản hồi</translation>
+    </message>
+    <message>
+        <source>Requests to %1 time out until their brokers return or other replicas take over.</source>
+        <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc bản sao khác tiếp quản.</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Bị kẹt</translation>
+    </message>
+    <message>
+        <source>group %1 has stopped, %2 records behind</source>
+        <translation>nhóm %1 đã dừng, còn trễ %2 bản ghi</translation>
+    </message>
+    <message>
+        <source>It neither fetches nor commits. Check whether the consumer is paused or blocked.</source>
+        <translation>Nó không fetch cũng không commit. Hãy kiểm tra xem consumer có bị tạm dừng hoặc bị chặn không.</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Đang trễ</translation>
+    </message>
+    <message>
+        <source>the lag of group %1 is %2 records and growing</source>
+        <translation>độ trễ của nhóm %1 là %2 bản ghi và đang tăng</translation>
+    </message>
+    <message>
+        <source>Add consumers, up to one per partition, or process records faster.</source>
+        <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <translation>Đang thử lại</translation>
+    </message>
+    <message>
+        <source>its requests keep reaching brokers that are not the leader</source>
+        <translation>yêu cầu của nó liên tục đến các broker không phải leader</translation>
+    </message>
+    <message>
+        <source>Look for repeated leader changes in the Timeline.</source>
+        <translation>Hãy tìm các lần đổi leader lặp lại trong Dòng thời gian.</translation>
+    </message>
+    <message>
+        <source>Throttled</source>
+        <translation>Bị hãm</translation>
+    </message>
+    <message>
+        <source>a quota delays its requests by %1</source>
+        <translation>quota làm yêu cầu của nó chậm %1</translation>
+    </message>
+    <message>
+        <source>Raise the quota, or lower the client&apos;s rate.</source>
+        <translation>Hãy tăng quota, hoặc giảm tốc độ của máy khách.</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Khỏe mạnh</translation>
+    </message>
+    <message>
+        <source>Disconnected</source>
+        <translation>Đã ngắt kết nối</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemsDock</name>
@@ -13721,14 +14000,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Topic</source>
         <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Giá trị</translation>
     </message>
     <message>
         <source>Headers</source>
@@ -13920,129 +14191,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     </message>
 </context>
 <context>
-    <name>ui::ProducerDialog</name>
-    <message>
-        <source>Value subject</source>
-        <translation>Subject của giá trị</translation>
-    </message>
-    <message>
-        <source>none: sample orders</source>
-        <translation>không có: đơn hàng mẫu</translation>
-    </message>
-    <message>
-        <source>Produce random records of this subject&apos;s latest schema</source>
-        <translation>Ghi các bản ghi ngẫu nhiên theo schema mới nhất của subject này</translation>
-    </message>
-    <message>
-        <source>The schema determines the size.</source>
-        <translation>Schema quyết định kích thước.</translation>
-    </message>
-    <message>
-        <source>Start a producer</source>
-        <translation>Khởi động producer</translation>
-    </message>
-    <message>
-        <source> records/s</source>
-        <translation> bản ghi/s</translation>
-    </message>
-    <message>
-        <source> bytes</source>
-        <translation> byte</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
-        <source> s</source>
-        <translation> s</translation>
-    </message>
-    <message>
-        <source>Topic</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Tên</translation>
-    </message>
-    <message>
-        <source>Rate</source>
-        <translation>Tốc độ</translation>
-    </message>
-    <message>
-        <source>Record size</source>
-        <translation>Cỡ bản ghi</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>Delivery</source>
-        <translation>Cách giao</translation>
-    </message>
-    <message>
-        <source>Compression</source>
-        <translation>Nén</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Khởi động</translation>
-    </message>
-    <message>
-        <source>idempotent: once and in order</source>
-        <translation>idempotent: một lần và đúng thứ tự</translation>
-    </message>
-    <message>
-        <source>transactional: all or nothing</source>
-        <translation>giao dịch: tất cả hoặc không gì cả</translation>
-    </message>
-    <message>
-        <source>Choose a topic first.</source>
-        <translation>Hãy chọn topic trước.</translation>
-    </message>
-    <message>
-        <source>A real Kafka client produces sample orders to a topic and reports the results.</source>
-        <translation>Một máy khách Kafka thật ghi đơn hàng mẫu vào topic và báo kết quả.</translation>
-    </message>
-    <message>
-        <source>unlimited</source>
-        <translation>không giới hạn</translation>
-    </message>
-    <message>
-        <source>natural order size</source>
-        <translation>kích thước gốc của đơn hàng</translation>
-    </message>
-    <message>
-        <source> distinct keys</source>
-        <translation> khóa khác nhau</translation>
-    </message>
-    <message>
-        <source>Delivery timeout</source>
-        <translation>Thời hạn gửi</translation>
-    </message>
-    <message>
-        <source>acks=all: duplicates possible</source>
-        <translation>acks=all: có thể trùng</translation>
-    </message>
-    <message>
-        <source>acks=1: leader only</source>
-        <translation>acks=1: chỉ leader</translation>
-    </message>
-    <message>
-        <source>acks=0: no acknowledgement</source>
-        <translation>acks=0: không xác nhận</translation>
-    </message>
-    <message>
-        <source>Enter a name first.</source>
-        <translation>Hãy nhập tên trước.</translation>
-    </message>
-    <message>
-        <source>The minimum record size is %1 bytes.</source>
-        <translation>Kích thước bản ghi tối thiểu là %1 byte.</translation>
-    </message>
-</context>
-<context>
     <name>ui::Purpose</name>
     <message>
         <source>sent %1</source>
@@ -14171,10 +14319,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Type limits such as 10 MB/s, 50 % or 5.</source>
         <translation>Gõ giới hạn như 10 MB/s, 50 % hoặc 5.</translation>
-    </message>
-    <message>
-        <source>Saving…</source>
-        <translation>Đang lưu…</translation>
     </message>
     <message>
         <source>Clients that exceed a quota are throttled. No data is lost.</source>
@@ -14350,10 +14494,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Không có quota để hiện</translation>
     </message>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
     </message>
@@ -14374,10 +14514,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Máy khách bị điều tiết</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>không</translation>
-    </message>
-    <message>
         <source>Limit a user, client ID or IP address</source>
         <translation>Giới hạn người dùng, ID máy khách hoặc địa chỉ IP</translation>
     </message>
@@ -14392,10 +14528,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Could not load quotas</source>
         <translation>Không tải được quota</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>No quotas</source>
@@ -14420,6 +14552,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Remove quota</source>
         <translation>Bỏ quota</translation>
+    </message>
+    <message>
+        <source>No client is throttled.</source>
+        <translation>Không máy khách nào bị hãm.</translation>
     </message>
 </context>
 <context>
@@ -14456,20 +14592,12 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Mọi topic</translation>
     </message>
     <message>
-        <source> replicas</source>
-        <translation> bản sao</translation>
-    </message>
-    <message>
         <source>then remove it from the cluster</source>
         <translation>rồi gỡ nó khỏi cụm</translation>
     </message>
     <message>
         <source>Throttle</source>
         <translation>Giới hạn tốc độ</translation>
-    </message>
-    <message>
-        <source>at most </source>
-        <translation>nhiều nhất </translation>
     </message>
     <message>
         <source> MB/s</source>
@@ -14498,10 +14626,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Reassign partitions</source>
         <translation>Gán lại partition</translation>
-    </message>
-    <message>
-        <source>Reassign</source>
-        <translation>Gán lại</translation>
     </message>
     <message>
         <source>Goal</source>
@@ -14558,6 +14682,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Pending reassignments were cancelled. Those partitions keep their original replicas.</source>
         <translation>Đã hủy các lần gán lại đang chờ. Các partition đó giữ bản sao ban đầu.</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
     </message>
 </context>
 <context>
@@ -14907,10 +15035,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Một trường của giá trị, như $.status hoặc $.items[0].sku.</translation>
     </message>
     <message>
-        <source>Path of the field</source>
-        <translation>Đường dẫn của trường</translation>
-    </message>
-    <message>
         <source>Add the column</source>
         <translation>Thêm cột này</translation>
     </message>
@@ -14969,6 +15093,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Transaction commit and abort markers</source>
         <translation>Marker commit và hủy giao dịch</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Đường dẫn</translation>
     </message>
 </context>
 <context>
@@ -15053,6 +15181,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>past LSO</source>
         <translation>sau LSO</translation>
+    </message>
+    <message>
+        <source>wrong format</source>
+        <translation>sai định dạng</translation>
     </message>
 </context>
 <context>
@@ -15363,10 +15495,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>Thư mục</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
         <source>Bucket</source>
         <translation>Bucket</translation>
     </message>
@@ -15617,6 +15745,10 @@ phút vừa qua</translation>
         <source>Save</source>
         <translation>Lưu</translation>
     </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReplicatorsPage</name>
@@ -15854,10 +15986,6 @@ phút vừa qua</translation>
     <message>
         <source>The group&apos;s topics no longer exist.</source>
         <translation>Các topic của group không còn tồn tại.</translation>
-    </message>
-    <message>
-        <source>Resetting offsets…</source>
-        <translation>Đang đặt lại offset…</translation>
     </message>
     <message>
         <source>Select all</source>
@@ -16264,14 +16392,6 @@ phút vừa qua</translation>
         <translation>Tải thêm</translation>
     </message>
     <message>
-        <source>Filter (Ctrl+F)</source>
-        <translation>Lọc (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter the objects</source>
-        <translation>Lọc các đối tượng</translation>
-    </message>
-    <message>
         <source>Objects</source>
         <translation>Đối tượng</translation>
     </message>
@@ -16318,10 +16438,6 @@ phút vừa qua</translation>
     <message>
         <source>Install the AWS emulator…</source>
         <translation>Cài đặt trình giả lập AWS…</translation>
-    </message>
-    <message>
-        <source>No matching names</source>
-        <translation>Không có tên nào khớp</translation>
     </message>
     <message>
         <source>No buckets</source>
@@ -16387,6 +16503,10 @@ phút vừa qua</translation>
         <source>Create a Firehose stream on the Lambda and Firehose page, or a bucket with the AWS CLI.</source>
         <translation>Hãy tạo stream Firehose ở trang Lambda và Firehose, hoặc tạo bucket bằng AWS CLI.</translation>
     </message>
+    <message>
+        <source>Filter objects</source>
+        <translation>Lọc đối tượng</translation>
+    </message>
 </context>
 <context>
     <name>ui::Sample</name>
@@ -16395,8 +16515,16 @@ phút vừa qua</translation>
         <translation>Nạp ví dụ</translation>
     </message>
     <message>
-        <source>The topic “orders” already exists. Start a producer for it instead.</source>
-        <translation>Topic “orders” đã tồn tại. Hãy chạy một producer cho nó.</translation>
+        <source>The sample writes 50 records a second to %1. Its consumer group slow-reports handles only about 30, on purpose, so that you can watch its lag grow.</source>
+        <translation>Mẫu ghi 50 bản ghi mỗi giây vào %1. Consumer group slow-reports của nó cố ý chỉ xử lý khoảng 30, để bạn quan sát độ trễ tăng dần.</translation>
+    </message>
+    <message>
+        <source>The topics orders and sample-orders already exist. Start a producer for one instead.</source>
+        <translation>Các topic orders và sample-orders đã tồn tại. Hãy khởi động một producer cho một trong hai.</translation>
+    </message>
+    <message>
+        <source>The sample is already running.</source>
+        <translation>Mẫu đang chạy rồi.</translation>
     </message>
 </context>
 <context>
@@ -16943,10 +17071,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Phiên bản</translation>
     </message>
     <message>
-        <source>No subject matches the filter</source>
-        <translation>Không có subject nào khớp bộ lọc</translation>
-    </message>
-    <message>
         <source>deleted</source>
         <translation>đã xóa</translation>
     </message>
@@ -16963,10 +17087,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Không có schema để hiển thị</translation>
     </message>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>Edit connection…</source>
         <translation>Sửa kết nối…</translation>
     </message>
@@ -16975,20 +17095,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Không tải được các schema</translation>
     </message>
     <message>
-        <source>Retry</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
-    </message>
-    <message>
         <source>No schemas</source>
         <translation>Chưa có schema</translation>
     </message>
     <message>
         <source>Serializers register their schemas when they first produce. You can also write one, or infer it from JSON records.</source>
         <translation>Serializer đăng ký schema khi gửi bản ghi lần đầu. Bạn cũng có thể tự viết hoặc suy ra từ bản ghi JSON.</translation>
+    </message>
+    <message>
+        <source>Stores Avro, Protobuf and JSON schemas.</source>
+        <translation>Lưu schema Avro, Protobuf và JSON.</translation>
     </message>
 </context>
 <context>
@@ -17093,10 +17209,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::SecurityList</name>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>Select a row first.</source>
         <translation>Hãy chọn một hàng trước.</translation>
     </message>
@@ -17107,10 +17219,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Could not load data</source>
         <translation>Không tải được dữ liệu</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
 </context>
 <context>
@@ -17753,10 +17861,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Mỗi dòng hay hàng thành một bản ghi, theo thứ tự của tệp.</translation>
     </message>
     <message>
-        <source>Topic</source>
-        <translation>Topic</translation>
-    </message>
-    <message>
         <source>To topic</source>
         <translation>Vào topic</translation>
     </message>
@@ -17781,10 +17885,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Tệp</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>Chọn…</translation>
-    </message>
-    <message>
         <source>JSON lines: records as exported, or values</source>
         <translation>Dòng JSON: bản ghi như khi xuất, hoặc giá trị</translation>
     </message>
@@ -17795,10 +17895,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>First record</source>
         <translation>Bản ghi đầu</translation>
-    </message>
-    <message>
-        <source>Records to produce</source>
-        <translation>Bản ghi cần ghi</translation>
     </message>
     <message>
         <source>Records (*.jsonl *.ndjson *.json *.csv *.txt *.log)</source>
@@ -17827,10 +17923,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Choose a file first.</source>
         <translation>Hãy chọn một tệp trước.</translation>
-    </message>
-    <message>
-        <source>No record can be read from this file.</source>
-        <translation>Không đọc được bản ghi nào từ tệp này.</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -17885,12 +17977,39 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>từ tệp, hoặc một trường như $.id</translation>
     </message>
     <message>
-        <source>Format</source>
-        <translation>Định dạng</translation>
+        <source>Send without the schema</source>
+        <translation>Gửi không dùng schema</translation>
     </message>
     <message>
-        <source>Stop after the records in flight</source>
-        <translation>Dừng sau các bản ghi đang gửi</translation>
+        <source>Consumers that expect %1 may fail on these records.</source>
+        <translation>Các consumer mong đợi %1 có thể lỗi với những bản ghi này.</translation>
+    </message>
+    <message>
+        <source>JSON is encoded with %1. Data that has a schema ID is sent unchanged.</source>
+        <translation>JSON được mã hóa bằng %1. Dữ liệu đã có ID schema được gửi nguyên vẹn.</translation>
+    </message>
+    <message>
+        <source>There is no record to send.</source>
+        <translation>Không có bản ghi để gửi.</translation>
+    </message>
+    <message>
+        <source>The registry failed: %1</source>
+        <translation>Registry gặp lỗi: %1</translation>
+    </message>
+    <message>
+        <source>Loading the schema…</source>
+        <translation>Đang tải schema…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Sending</name>
+    <message>
+        <source>The key of record %1 does not match the schema: %2</source>
+        <translation>Khóa của bản ghi %1 không khớp với schema: %2</translation>
+    </message>
+    <message>
+        <source>The value of record %1 does not match the schema: %2</source>
+        <translation>Giá trị của bản ghi %1 không khớp với schema: %2</translation>
     </message>
 </context>
 <context>
@@ -18358,10 +18477,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>SQL không khả dụng</translation>
     </message>
     <message>
-        <source>Start cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
         <source>Waiting for the SQL server…</source>
         <translation>Đang chờ máy chủ SQL…</translation>
     </message>
@@ -18420,6 +18535,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The logs of the servers are on the SQL page.</source>
         <translation>Nhật ký của các máy chủ nằm ở trang SQL.</translation>
+    </message>
+    <message>
+        <source>Queries and joins topics. Needs Java.</source>
+        <translation>Truy vấn và nối các topic. Cần Java.</translation>
     </message>
 </context>
 <context>
@@ -18773,6 +18892,185 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::StartDialog</name>
+    <message>
+        <source>Choose a topic first.</source>
+        <translation>Hãy chọn topic trước.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Khởi động</translation>
+    </message>
+    <message>
+        <source>Start a producer</source>
+        <translation>Khởi động producer</translation>
+    </message>
+    <message>
+        <source>A real Kafka client produces sample orders to a topic and reports the results.</source>
+        <translation>Một máy khách Kafka thật ghi đơn hàng mẫu vào topic và báo kết quả.</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Enter a name first.</source>
+        <translation>Hãy nhập tên trước.</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>Tốc độ</translation>
+    </message>
+    <message>
+        <source> records/s</source>
+        <translation> bản ghi/s</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>không giới hạn</translation>
+    </message>
+    <message>
+        <source>Value subject</source>
+        <translation>Subject của giá trị</translation>
+    </message>
+    <message>
+        <source>none: sample orders</source>
+        <translation>không có: đơn hàng mẫu</translation>
+    </message>
+    <message>
+        <source>Produce random records of this subject&apos;s latest schema</source>
+        <translation>Ghi các bản ghi ngẫu nhiên theo schema mới nhất của subject này</translation>
+    </message>
+    <message>
+        <source>Record size</source>
+        <translation>Cỡ bản ghi</translation>
+    </message>
+    <message>
+        <source> bytes</source>
+        <translation> byte</translation>
+    </message>
+    <message>
+        <source>natural order size</source>
+        <translation>kích thước gốc của đơn hàng</translation>
+    </message>
+    <message>
+        <source>The schema determines the size.</source>
+        <translation>Schema quyết định kích thước.</translation>
+    </message>
+    <message>
+        <source>The minimum record size is %1 bytes.</source>
+        <translation>Kích thước bản ghi tối thiểu là %1 byte.</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source> distinct keys</source>
+        <translation> khóa khác nhau</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>không</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>Cách giao</translation>
+    </message>
+    <message>
+        <source>idempotent: once and in order</source>
+        <translation>idempotent: một lần và đúng thứ tự</translation>
+    </message>
+    <message>
+        <source>transactional: all or nothing</source>
+        <translation>giao dịch: tất cả hoặc không gì cả</translation>
+    </message>
+    <message>
+        <source>acks=all: duplicates possible</source>
+        <translation>acks=all: có thể trùng</translation>
+    </message>
+    <message>
+        <source>acks=1: leader only</source>
+        <translation>acks=1: chỉ leader</translation>
+    </message>
+    <message>
+        <source>acks=0: no acknowledgement</source>
+        <translation>acks=0: không xác nhận</translation>
+    </message>
+    <message>
+        <source>Compression</source>
+        <translation>Nén</translation>
+    </message>
+    <message>
+        <source>Delivery timeout</source>
+        <translation>Thời hạn gửi</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> s</translation>
+    </message>
+    <message>
+        <source>Start consumers</source>
+        <translation>Khởi động consumer</translation>
+    </message>
+    <message>
+        <source>Real Kafka clients share the partitions of a topic as members of one group.</source>
+        <translation>Các client Kafka thật chia nhau partition của một topic như thành viên của một group.</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Separate topics with commas</source>
+        <translation>Phân tách các topic bằng dấu phẩy</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>Enter a group ID first.</source>
+        <translation>Hãy nhập ID của group trước.</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Thành viên</translation>
+    </message>
+    <message>
+        <source>Processing time</source>
+        <translation>Thời gian xử lý</translation>
+    </message>
+    <message>
+        <source> ms per record</source>
+        <translation> ms mỗi bản ghi</translation>
+    </message>
+    <message>
+        <source>Auto offset reset</source>
+        <translation>Tự đặt lại offset</translation>
+    </message>
+    <message>
+        <source>Earliest</source>
+        <translation>Sớm nhất</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>Mới nhất</translation>
+    </message>
+    <message>
+        <source>Assignor</source>
+        <translation>Assignor</translation>
+    </message>
+    <message>
+        <source>Session timeout</source>
+        <translation>Thời hạn phiên</translation>
+    </message>
+</context>
+<context>
     <name>ui::StatusLine</name>
     <message>
         <source>Attached</source>
@@ -18852,16 +19150,20 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>metadata read %1</source>
         <translation>metadata được đọc %1</translation>
     </message>
+    <message>
+        <source>Show internal</source>
+        <translation>Hiện mục nội bộ</translation>
+    </message>
+    <message>
+        <source>Also list the topics, groups and clients in which Kafka, Connect, SQL and the other services keep their own state. Their problems are always shown.</source>
+        <translation>Liệt kê cả các topic, nhóm và máy khách mà Kafka, Connect, SQL và các dịch vụ khác dùng để giữ trạng thái riêng. Vấn đề của chúng luôn được hiển thị.</translation>
+    </message>
 </context>
 <context>
     <name>ui::StoragePage</name>
     <message>
         <source>Metrics</source>
         <translation>Chỉ số</translation>
-    </message>
-    <message>
-        <source>Inject a fault…</source>
-        <translation>Gây sự cố…</translation>
     </message>
     <message>
         <source>Storage</source>
@@ -18954,6 +19256,50 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The location can be changed only while the cluster is stopped, and if no remote segment would be left behind.</source>
         <translation>Chỉ đổi được vị trí khi cụm đã dừng và không có segment từ xa nào bị bỏ lại.</translation>
+    </message>
+    <message>
+        <source>Has space</source>
+        <translation>Còn chỗ</translation>
+    </message>
+    <message>
+        <source>Full: writes are refused</source>
+        <translation>Đầy: không ghi được</translation>
+    </message>
+    <message>
+        <source>Nearly full</source>
+        <translation>Gần đầy</translation>
+    </message>
+    <message>
+        <source>Inject a fault</source>
+        <translation>Gây sự cố</translation>
+    </message>
+    <message>
+        <source>Volumes</source>
+        <translation>Ổ đĩa</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Ổ đĩa</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>Đã dùng</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Mức dùng</translation>
+    </message>
+    <message>
+        <source>As on MSK, tiered storage cannot be turned off again.</source>
+        <translation>Như trên MSK, không thể tắt lại lưu trữ phân tầng.</translation>
     </message>
 </context>
 <context>
@@ -19262,6 +19608,17 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::TableCard</name>
+    <message>
+        <source>Nothing matches “%1”</source>
+        <translation>Không có gì khớp “%1”</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>Bỏ lọc</translation>
+    </message>
+</context>
+<context>
     <name>ui::TierBar</name>
     <message>
         <source>Remote: %1, local: %2</source>
@@ -19562,17 +19919,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::TimelineDock</name>
-    <message>
-        <source>Elections, ISR changes, faults and settings appear here as they happen.</source>
-        <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây ngay khi xảy ra.</translation>
-    </message>
-    <message>
-        <source>No events yet</source>
-        <translation>Chưa có sự kiện</translation>
-    </message>
-</context>
-<context>
     <name>ui::TimelineModel</name>
     <message>
         <source>Time</source>
@@ -19588,58 +19934,54 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::TimelinePage</name>
+    <name>ui::TimelinePanel</name>
     <message>
-        <source>Timeline</source>
-        <translation>Dòng thời gian</translation>
+        <source>Filter events</source>
+        <translation>Lọc sự kiện</translation>
     </message>
     <message>
-        <source>Filter by words or names (Ctrl+F)</source>
-        <translation>Lọc theo từ hoặc tên (Ctrl+F)</translation>
+        <source>Details</source>
+        <translation>Chi tiết</translation>
     </message>
     <message>
-        <source>1 min</source>
-        <translation>1 phút</translation>
+        <source>Show the events on a time axis, and the cluster&apos;s state at the selected event</source>
+        <translation>Hiện các sự kiện trên trục thời gian, và trạng thái của cụm tại sự kiện đã chọn</translation>
     </message>
     <message>
-        <source>5 min</source>
-        <translation>5 phút</translation>
-    </message>
-    <message>
-        <source>15 min</source>
-        <translation>15 phút</translation>
+        <source>Time range of the axis</source>
+        <translation>Khoảng thời gian của trục</translation>
     </message>
     <message>
         <source>All</source>
         <translation>Tất cả</translation>
     </message>
     <message>
-        <source>Axis: %1</source>
-        <translation>Trục: %1</translation>
+        <source>15 min</source>
+        <translation>15 phút</translation>
     </message>
     <message>
-        <source>Back to now</source>
-        <translation>Về hiện tại</translation>
+        <source>5 min</source>
+        <translation>5 phút</translation>
     </message>
     <message>
-        <source>Elections, ISR changes, faults and settings appear here as they happen.</source>
-        <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây khi xảy ra.</translation>
-    </message>
-    <message>
-        <source>The cluster at %1</source>
-        <translation>Cụm lúc %1</translation>
+        <source>1 min</source>
+        <translation>1 phút</translation>
     </message>
     <message>
         <source>Events</source>
         <translation>Sự kiện</translation>
     </message>
     <message>
-        <source>Filter events</source>
-        <translation>Lọc sự kiện</translation>
+        <source>Hide details</source>
+        <translation>Ẩn chi tiết</translation>
     </message>
     <message>
         <source>Past cluster state</source>
         <translation>Trạng thái cụm trước đây</translation>
+    </message>
+    <message>
+        <source>Back to now</source>
+        <translation>Về hiện tại</translation>
     </message>
     <message>
         <source>No matching events</source>
@@ -19653,20 +19995,20 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>No events yet</source>
         <translation>Chưa có sự kiện</translation>
     </message>
+    <message>
+        <source>Elections, ISR changes, faults and settings appear here as they happen.</source>
+        <translation>Bầu chọn, thay đổi ISR, sự cố và thiết lập hiện ở đây khi xảy ra.</translation>
+    </message>
+    <message>
+        <source>The cluster at %1</source>
+        <translation>Cụm lúc %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelinePanes</name>
     <message>
         <source>Timeline</source>
         <translation>Dòng thời gian</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>Nhật ký</translation>
-    </message>
-    <message>
-        <source>Show the log</source>
-        <translation>Hiện nhật ký</translation>
     </message>
     <message>
         <source>Set log levels…</source>
@@ -19887,6 +20229,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Storage</source>
         <translation>Lưu trữ</translation>
     </message>
+    <message>
+        <source>Analysis</source>
+        <translation>Phân tích</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicPicker</name>
@@ -19980,14 +20326,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::TopicsModel</name>
     <message>
-        <source>Internal topic: the cluster keeps its own state here.</source>
-        <translation>Topic nội bộ: cụm giữ trạng thái của chính nó ở đây.</translation>
-    </message>
-    <message>
-        <source>High watermark minus log start offset: at most this many, since compaction removes some.</source>
-        <translation>High watermark trừ log start offset: nhiều nhất chừng này, vì việc nén bỏ bớt.</translation>
-    </message>
-    <message>
         <source>retention.ms %1, retention.bytes %2</source>
         <translation>retention.ms %1, retention.bytes %2</translation>
     </message>
@@ -20039,6 +20377,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Local + remote</source>
         <translation>Cục bộ + từ xa</translation>
     </message>
+    <message>
+        <source>Internal topic %1</source>
+        <translation>Topic nội bộ %1</translation>
+    </message>
+    <message>
+        <source>High watermark minus log start offset. Compaction and transaction markers leave gaps.</source>
+        <translation>High watermark trừ log start offset. Compaction và dấu giao dịch để lại khoảng trống.</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsPane</name>
@@ -20049,22 +20395,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Create topic…</source>
         <translation>Tạo topic…</translation>
-    </message>
-    <message>
-        <source>Filter by name (Ctrl+F)</source>
-        <translation>Lọc theo tên (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter topics by name</source>
-        <translation>Lọc topic theo tên</translation>
-    </message>
-    <message>
-        <source>Internal topics</source>
-        <translation>Topic nội bộ</translation>
-    </message>
-    <message>
-        <source>Also show the topics in which the cluster keeps its own state</source>
-        <translation>Hiện cả các topic mà cụm giữ trạng thái của chính nó</translation>
     </message>
     <message>
         <source>Export CSV…</source>
@@ -20091,10 +20421,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Không có gì để xuất.</translation>
     </message>
     <message>
-        <source>No topics match “%1”</source>
-        <translation>Không topic nào khớp “%1”</translation>
-    </message>
-    <message>
         <source>Clear the filter</source>
         <translation>Bỏ lọc</translation>
     </message>
@@ -20109,10 +20435,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>No topics to show</source>
         <translation>Không có topic để hiện</translation>
-    </message>
-    <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
     </message>
     <message>
         <source>Open</source>
@@ -20133,18 +20455,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Delete topic…</source>
         <translation>Xóa topic…</translation>
-    </message>
-    <message>
-        <source>Export topics</source>
-        <translation>Xuất danh sách topic</translation>
-    </message>
-    <message>
-        <source>Comma-separated values (*.csv)</source>
-        <translation>Giá trị phân cách bằng dấu phẩy (*.csv)</translation>
-    </message>
-    <message>
-        <source>%1 could not be written: %2</source>
-        <translation>Không ghi được %1: %2</translation>
     </message>
     <message>
         <source>1 topic</source>
@@ -20179,8 +20489,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Xuất bảng đã lọc với số chưa định dạng</translation>
     </message>
     <message>
-        <source>The filter matches each word against the topic name.</source>
-        <translation>Bộ lọc so từng từ với tên topic.</translation>
+        <source>Filter topics</source>
+        <translation>Lọc topic</translation>
+    </message>
+    <message>
+        <source>Nothing matches “%1”</source>
+        <translation>Không có gì khớp “%1”</translation>
     </message>
 </context>
 <context>
@@ -20188,10 +20502,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>New cluster…</source>
         <translation>Cụm mới…</translation>
-    </message>
-    <message>
-        <source>The sample is a topic with a real producer and a group of consumers.</source>
-        <translation>Mẫu là một topic với một producer thật và một group consumer.</translation>
     </message>
     <message>
         <source>Load sample</source>
@@ -20260,6 +20570,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show Overview</source>
         <translation>Xem Tổng quan</translation>
+    </message>
+    <message>
+        <source>The sample is a topic with a real producer, and a consumer that lags on purpose.</source>
+        <translation>Mẫu là một topic có producer thật, và một consumer cố ý bị trễ.</translation>
     </message>
 </context>
 <context>
@@ -20395,14 +20709,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Không có giao dịch để hiện</translation>
     </message>
     <message>
-        <source>Start the cluster</source>
-        <translation>Khởi động cụm</translation>
-    </message>
-    <message>
-        <source>No transaction matches</source>
-        <translation>Không có giao dịch nào khớp</translation>
-    </message>
-    <message>
         <source>Show all</source>
         <translation>Hiện tất cả</translation>
     </message>
@@ -20439,14 +20745,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Offset đầu</translation>
     </message>
     <message>
-        <source>Filter by ID (Ctrl+F)</source>
-        <translation>Lọc theo ID (Ctrl+F)</translation>
-    </message>
-    <message>
-        <source>Filter transactions by ID</source>
-        <translation>Lọc giao dịch theo ID</translation>
-    </message>
-    <message>
         <source>Open only</source>
         <translation>Chỉ đang mở</translation>
     </message>
@@ -20475,16 +20773,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>consumer read_uncommitted đọc đến đây</translation>
     </message>
     <message>
-        <source>The filter matches any part of the transactional ID.</source>
-        <translation>Bộ lọc khớp với phần bất kỳ của ID giao dịch.</translation>
-    </message>
-    <message>
         <source>Could not list transactions</source>
         <translation>Không liệt kê được giao dịch</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Đang tải…</translation>
     </message>
     <message>
         <source>A producer with a transactional.id can write to several partitions atomically. read_committed consumers see all of the records or none.</source>
@@ -20505,6 +20795,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>read_committed consumers will skip its records, and the producer must start over.</source>
         <translation>Consumer read_committed sẽ bỏ qua các bản ghi của nó, và producer phải bắt đầu lại.</translation>
+    </message>
+    <message>
+        <source>Filter transactions</source>
+        <translation>Lọc giao dịch</translation>
+    </message>
+    <message>
+        <source>No open transactions</source>
+        <translation>Không có giao dịch đang mở</translation>
     </message>
 </context>
 <context>
@@ -20576,10 +20874,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Tên</translation>
     </message>
     <message>
-        <source>order-service</source>
-        <translation>order-service</translation>
-    </message>
-    <message>
         <source>Password</source>
         <translation>Mật khẩu</translation>
     </message>
@@ -20596,26 +20890,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đặt mật khẩu</translation>
     </message>
     <message>
-        <source>strong</source>
-        <translation>mạnh</translation>
-    </message>
-    <message>
-        <source>fair: good enough on one machine</source>
-        <translation>tạm được: đủ tốt trên một máy</translation>
-    </message>
-    <message>
-        <source>Type a name.</source>
-        <translation>Hãy nhập tên.</translation>
-    </message>
-    <message>
-        <source>Type a password.</source>
-        <translation>Hãy nhập mật khẩu.</translation>
-    </message>
-    <message>
-        <source>Saving…</source>
-        <translation>Đang lưu…</translation>
-    </message>
-    <message>
         <source>The cluster stores only a salted hash. Copy the password now: it cannot be shown again.</source>
         <translation>Cụm chỉ lưu mã băm có salt. Hãy chép mật khẩu ngay: không thể hiện lại.</translation>
     </message>
@@ -20624,20 +20898,68 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Tạo</translation>
     </message>
     <message>
-        <source>Generate another password</source>
-        <translation>Tạo mật khẩu khác</translation>
-    </message>
-    <message>
         <source>MSK supports only SCRAM-SHA-512.</source>
         <translation>MSK chỉ hỗ trợ SCRAM-SHA-512.</translation>
     </message>
     <message>
-        <source>weak: easy to guess</source>
-        <translation>yếu: dễ đoán</translation>
-    </message>
-    <message>
         <source>A user with this name already exists.</source>
         <translation>Đã có người dùng mang tên này.</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+    <message>
+        <source>Enter a password.</source>
+        <translation>Hãy nhập mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Strong</source>
+        <translation>Mạnh</translation>
+    </message>
+    <message>
+        <source>Fair: good enough on one machine</source>
+        <translation>Tạm được: đủ dùng trên một máy</translation>
+    </message>
+    <message>
+        <source>Weak: easy to guess</source>
+        <translation>Yếu: dễ đoán</translation>
+    </message>
+    <message>
+        <source>Access to topic</source>
+        <translation>Quyền truy cập topic</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>tùy chọn</translation>
+    </message>
+    <message>
+        <source>Topics without ACLs stay open to all users. To close them, turn on “Deny by default” on the ACLs tab.</source>
+        <translation>Topic không có ACL vẫn mở cho mọi người dùng. Để đóng chúng, hãy bật “Mặc định từ chối” trên thẻ ACL.</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Vai trò</translation>
+    </message>
+    <message>
+        <source>Producer and consumer</source>
+        <translation>Producer và consumer</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>The user was added, but not its ACLs: %1</source>
+        <translation>Đã thêm người dùng, nhưng chưa thêm ACL: %1</translation>
     </message>
 </context>
 <context>
@@ -20844,14 +21166,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Giả sử…</translation>
     </message>
     <message>
-        <source>What if</source>
-        <translation>Giả sử</translation>
-    </message>
-    <message>
-        <source>now?</source>
-        <translation>ngay bây giờ?</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Đóng</translation>
     </message>
@@ -20914,10 +21228,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>All affected nodes are already down.</source>
         <translation>Mọi node liên quan đều đã ngừng.</translation>
-    </message>
-    <message>
-        <source>inject this fault now; you can undo it in the Problems dock</source>
-        <translation>gây sự cố này ngay; có thể hoàn tác ở khung Vấn đề</translation>
     </message>
     <message>
         <source>none</source>
@@ -21142,16 +21452,24 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Language</source>
         <translation>Ngôn ngữ (Language)</translation>
     </message>
+    <message>
+        <source>Show internal topics, groups and clients</source>
+        <translation>Hiện topic, nhóm và máy khách nội bộ</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Show the program&apos;s log</source>
+        <translation>Hiện log của chương trình</translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
     <message>
         <source>Fault rule…</source>
         <translation>Quy tắc lỗi…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Xuất…</translation>
     </message>
     <message>
         <source>Wire inspector</source>
@@ -21341,6 +21659,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Export for Wireshark (pcap)…</source>
         <translation>Xuất cho Wireshark (pcap)…</translation>
     </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
 </context>
 <context>
     <name>ui::Words</name>
@@ -21423,6 +21745,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>connecting</source>
         <translation>đang kết nối</translation>
+    </message>
+    <message>
+        <source>Maintenance</source>
+        <translation>Bảo trì</translation>
+    </message>
+    <message>
+        <source>Client failing</source>
+        <translation>Máy khách lỗi</translation>
     </message>
 </context>
 <context>
