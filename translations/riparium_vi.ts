@@ -703,25 +703,6 @@
     </message>
 </context>
 <context>
-    <name>FormatText</name>
-    <message>
-        <source>It is plain JSON without a schema ID.</source>
-        <translation>Đây là JSON thuần, không có ID schema.</translation>
-    </message>
-    <message>
-        <source>It has no schema ID.</source>
-        <translation>Dữ liệu không có ID schema.</translation>
-    </message>
-    <message>
-        <source>The registry has no schema %1.</source>
-        <translation>Registry không có schema %1.</translation>
-    </message>
-    <message>
-        <source>Its schema %1 is %2.</source>
-        <translation>Schema %1 của nó là %2.</translation>
-    </message>
-</context>
-<context>
     <name>GroupText</name>
     <message>
         <source>joined</source>
@@ -8217,6 +8198,22 @@ rack của controller</translation>
     <message>
         <source>The value does not match %1. %2</source>
         <translation>Giá trị không khớp với %1. %2</translation>
+    </message>
+    <message>
+        <source>It is plain JSON without a schema ID.</source>
+        <translation>Đây là JSON thuần, không có ID schema.</translation>
+    </message>
+    <message>
+        <source>It has no schema ID.</source>
+        <translation>Dữ liệu không có ID schema.</translation>
+    </message>
+    <message>
+        <source>The registry has no schema %1.</source>
+        <translation>Registry không có schema %1.</translation>
+    </message>
+    <message>
+        <source>Its schema %1 is %2.</source>
+        <translation>Schema %1 của nó là %2.</translation>
     </message>
 </context>
 <context>

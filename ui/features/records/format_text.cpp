@@ -41,16 +41,16 @@ QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header,
     if (!frame || frame->framing == serde::Framing::avro_single_object) {
         const bool isJson =
             serde::Decoder(Format::json).decode(bytes, maxCheckedTextBytes).tree().has_value();
-        return isJson ? FormatText::tr("It is plain JSON without a schema ID.")
-                      : FormatText::tr("It has no schema ID.");
+        return isJson ? ui::FormatText::tr("It is plain JSON without a schema ID.")
+                      : ui::FormatText::tr("It has no schema ID.");
     }
     const serde::ResolvedSchemaPtr found = schemas.find(frame->id);
     const QString id = qt(serde::schema_id_text(frame->id));
     if (found && (found->status == Status::not_found || found->status == Status::no_registry))
-        return FormatText::tr("The registry has no schema %1.").arg(id);
+        return ui::FormatText::tr("The registry has no schema %1.").arg(id);
     if (!found || !found->schema) return {};
     if (found->source.type != expected)
-        return FormatText::tr("Its schema %1 is %2.").arg(id, schemaTypeTitle(found->source.type));
+        return ui::FormatText::tr("Its schema %1 is %2.").arg(id, schemaTypeTitle(found->source.type));
     return decodeFailureText(serde::decode_frame(*frame, *found->schema, maxCheckedTextBytes));
 }
 
