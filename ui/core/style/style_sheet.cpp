@@ -56,12 +56,12 @@ QScrollArea, QScrollArea > QWidget > QWidget[ground="none"] { background: transp
 )";
 
 constexpr auto button_rules = R"(
-QPushButton, QToolButton[kind="button"] { background: $surface; color: $text; border: 1px solid $line; border-radius: 6px;
+QPushButton { background: $surface; color: $text; border: 1px solid $line; border-radius: 6px;
   padding: 4px 14px; min-height: 18px; font-weight: 500; }
-QPushButton:hover, QToolButton[kind="button"]:hover { background: $raised; }
-QPushButton:pressed, QToolButton[kind="button"]:pressed { background: $accentTint; }
-QPushButton:focus, QToolButton[kind="button"]:focus { border-color: $accentLine; outline: none; }
-QPushButton:disabled, QToolButton[kind="button"]:disabled { color: $textFaint; background: $window; }
+QPushButton:hover { background: $raised; }
+QPushButton:pressed { background: $accentTint; }
+QPushButton:focus { border-color: $accentLine; outline: none; }
+QPushButton:disabled { color: $textFaint; background: $window; }
 QPushButton[kind="primary"] { background: $primary; color: $onPrimary; border-color: $primary; font-weight: 600; }
 QPushButton[kind="primary"]:hover { background: $primaryHover; border-color: $primaryHover; }
 QPushButton[kind="primary"]:focus { border: 2px solid $accentTint; padding: 3px 13px; }

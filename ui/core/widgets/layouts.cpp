@@ -27,6 +27,13 @@ QLabel* makeNote(const QString& text, QWidget* parent, style::Text role, style::
     return label;
 }
 
+QLabel* makeNote(const char* name, style::Tone tone, QWidget* parent) {
+    QLabel* label = makeNote({}, parent, style::Text::body, tone);
+    label->setObjectName(QLatin1StringView(name));
+    label->setTextFormat(Qt::PlainText);
+    return label;
+}
+
 ElidedLabel* makeSummary(QWidget* parent, style::Text role) {
     auto* label = new ElidedLabel(parent);
     style::styleLabel(label, role, style::Tone::muted);

@@ -18,6 +18,8 @@ QLabel* makeLabel(const QString& text, QWidget* parent, style::Text role,
 /// A word-wrapped label.
 QLabel* makeNote(const QString& text, QWidget* parent, style::Text role = style::Text::body,
                  style::Tone tone = style::Tone::muted);
+/// The same without a text. `name` is the object name.
+QLabel* makeNote(const char* name, style::Tone tone, QWidget* parent);
 /// A muted line that takes the free width of its row and elides.
 ElidedLabel* makeSummary(QWidget* parent, style::Text role = style::Text::body);
 /// Hides the label while its text is empty.

@@ -5,7 +5,6 @@
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/connectors/dead_letter_tab.h"
-#include "ui/features/migration/dialog_parts.h"
 
 namespace ui {
 
@@ -15,7 +14,7 @@ CauseTab::CauseTab(ClusterContext& cluster, QWidget* parent) : QScrollArea(paren
     QVBoxLayout* column = beginScrolling(this);
     column->addWidget(cause_ = new QLabel(this));
     style::styleLabel(cause_, style::Text::strong);
-    column->addWidget(fix_ = makePlainLabel("failureFix", style::Tone::muted, this));
+    column->addWidget(fix_ = makeNote("failureFix", style::Tone::muted, this));
     openRecord_ = makeLinkButton(tr("Open the record"), "openFailedRecord", this, [this] {
         if (const auto record = failure_.record)
             cluster_.go(u"topic"_s, {qt(record->topic), u"records"_s, format::id(record->partition),

@@ -1,6 +1,7 @@
 #include "ui/features/connectors/connector_detail.h"
 
 #include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/connectors/cause_tab.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_editor.h"
@@ -69,7 +70,7 @@ void ConnectorDetail::buildTabs() {
     tasks_->empty().setCompact();
     tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
     QVBoxLayout* tasks = addTab(tr("Tasks"));
-    tasks->addWidget(notices_ = makePlainLabel("connectorNotices", style::Tone::muted, this));
+    tasks->addWidget(notices_ = makeNote("connectorNotices", style::Tone::muted, this));
     tasks->addWidget(tasks_, 1);
     config_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Configuration"), this);
     addTab(tr("Configuration"))->addWidget(config_);

@@ -1,6 +1,7 @@
 #include "ui/features/connectors/plugins_tab.h"
 
 #include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/widgets/layouts.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
@@ -85,8 +86,8 @@ void PluginsTab::buildDetail() {
         if (!classes.empty()) ConnectorEditor::start(cluster_, this, classes.front());
     });
     detail_->addActions({remove_, install_, create_});
-    detail_->body()->addWidget(summary_ = makePlainLabel("pluginSummary", style::Tone::normal, this));
-    detail_->body()->addWidget(facts_ = makePlainLabel("pluginFacts", style::Tone::muted, this));
+    detail_->body()->addWidget(summary_ = makeNote("pluginSummary", style::Tone::normal, this));
+    detail_->body()->addWidget(facts_ = makeNote("pluginFacts", style::Tone::muted, this));
 }
 
 api::PluginPackage PluginsTab::selected() const {

@@ -64,7 +64,7 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     });
     QVBoxLayout* column =
         beginTab(this, lineOf({new QLabel(size_->accessibleName(), this), size_, scale_}, {}));
-    column->addWidget(problems_ = makePlainLabel("workerProblems", style::Tone::bad, this));
+    column->addWidget(problems_ = makeNote("workerProblems", style::Tone::bad, this));
     table_ = new TableCard(u"workers"_s, tr("Workers"),
                            {{tr("Group")},
                             {tr("Worker")},

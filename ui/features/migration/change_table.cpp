@@ -20,7 +20,7 @@ ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mo
                            {isPlan ? tr("Before") : tr("Left")},
                            {isPlan ? tr("After") : tr("Right")}},
                           this);
-    detail_ = makePlainLabel("changeDetail", style::Tone::muted, this);
+    detail_ = makeNote("changeDetail", style::Tone::muted, this);
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     detail_->hide();
     QVBoxLayout* column = beginColumn(this, 6);

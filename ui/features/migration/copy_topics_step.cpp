@@ -47,7 +47,7 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
-    summary_ = makePlainLabel("topicSummary", style::Tone::normal, this);
+    summary_ = makeNote("topicSummary", style::Tone::normal, this);
     summary_->setWordWrap(false);
     column->addWidget(card, 1);
     column->addLayout(lineOf({all, none}, {summary_}));

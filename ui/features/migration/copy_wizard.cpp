@@ -84,8 +84,8 @@ QWidget* CopyWizard::makeOptionsStep() {
 QWidget* CopyWizard::makeReviewStep() {
     auto* step = new QWidget(this);
     QVBoxLayout* column = beginColumn(step);
-    column->addWidget(review_ = makePlainLabel("review", style::Tone::normal, step));
-    column->addWidget(productionWarning_ = makePlainLabel("production", style::Tone::bad, step));
+    column->addWidget(review_ = makeNote("review", style::Tone::normal, step));
+    column->addWidget(productionWarning_ = makeNote("production", style::Tone::bad, step));
     column->addWidget(makeNote(tr("This command starts or resumes the same copy from a terminal:"), step));
     column->addWidget(command_ = new CopyField(tr("command"), CopyField::Lines::many, step), 1);
     command_->setObjectName(u"command"_s);

@@ -34,15 +34,6 @@ void NotesView::setNotes(const QStringList& notes) {
     setVisible(!notes.isEmpty());
 }
 
-QLabel* makePlainLabel(const char* name, style::Tone tone, QWidget* parent) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(QLatin1StringView(name));
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
-    style::setTone(label, tone);
-    return label;
-}
-
 void showIndependentDialog(QDialog* dialog) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setProperty("modeless", true); // For moveModelessDialogs().

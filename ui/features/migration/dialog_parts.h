@@ -25,9 +25,6 @@ public:
     void setNotes(const QStringList& notes);
 };
 
-/// A word-wrapped label. `name` is the object name.
-QLabel* makePlainLabel(const char* name, style::Tone tone, QWidget* parent);
-
 /// Shows a modeless dialog that belongs to no cluster. It is deleted when it closes.
 void showIndependentDialog(QDialog* dialog);
 

@@ -2,7 +2,6 @@
 
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/dashboards/chart_view.h"
-#include "ui/features/migration/dialog_parts.h"
 
 #include <QDateTimeAxis>
 #include <QLineSeries>
@@ -55,7 +54,7 @@ SqlChart::SqlChart(const SqlResultModel& result, QWidget* parent)
     QVBoxLayout* column = beginTab(this, lineOf({new QLabel(u"X"_s, this), x_, new QLabel(u"Y"_s, this), y_,
                                                  new QLabel(tr("Series"), this), series_},
                                                 {}));
-    column->addWidget(note_ = makePlainLabel("sqlChartNote", style::Tone::muted, this));
+    column->addWidget(note_ = makeNote("sqlChartNote", style::Tone::muted, this));
     column->addWidget(view_ = new ChartView(tr("Chart"), this), 1);
     redrawTimer_.setSingleShot(true);
     connect(&redrawTimer_, &QTimer::timeout, this, &SqlChart::redraw);

@@ -1,7 +1,6 @@
 #include "ui/features/sql/sql_diagnostics_view.h"
 
 #include "ui/core/panes/page_parts.h"
-#include "ui/features/migration/dialog_parts.h"
 
 #include <algorithm>
 
@@ -33,12 +32,12 @@ QString sqlHtmlTable(const QList<QStringList>& rows) {
 SqlDiagnosticsView::SqlDiagnosticsView(QWidget* parent) : QScrollArea(parent) {
     QVBoxLayout* column = beginScrolling(this);
     column->addWidget(title_ = new QLabel(this));
-    column->addWidget(advice_ = makePlainLabel("sqlAdvice", style::Tone::normal, this));
+    column->addWidget(advice_ = makeNote("sqlAdvice", style::Tone::normal, this));
     rerun_ =
         makeLinkButton(tr("Run from the beginning"), "sqlRerun", this, [this] { emit rerunRequested(); });
     column->addWidget(rerun_, 0, Qt::AlignLeft);
-    column->addWidget(counts_ = makePlainLabel("sqlCounts", style::Tone::muted, this));
-    column->addWidget(details_ = makePlainLabel("sqlDetails", style::Tone::normal, this));
+    column->addWidget(counts_ = makeNote("sqlCounts", style::Tone::muted, this));
+    column->addWidget(details_ = makeNote("sqlDetails", style::Tone::normal, this));
     column->addStretch();
     style::styleLabel(title_, style::Text::title);
     title_->setWordWrap(true);

@@ -45,7 +45,7 @@ QWidget* SqlWorkspace::buildCatalog() {
         new MenuButton(tr("Actions"), "sqlActions", card, [this](QMenu& menu) { tree_->fillMenu(&menu); });
     card->body()->setContentsMargins(8, 8, 8, 8);
     card->body()->addLayout(filterBar(filter_, {}, {more}));
-    card->body()->addWidget(catalogFailure_ = makePlainLabel("sqlCatalogFailure", style::Tone::bad, card));
+    card->body()->addWidget(catalogFailure_ = makeNote("sqlCatalogFailure", style::Tone::bad, card));
     card->body()->addWidget(tree_ = new SqlCatalogTree(cluster_, card), 1);
     card->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
     catalogFailure_->hide();
