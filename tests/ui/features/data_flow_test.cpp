@@ -82,6 +82,18 @@ private slots:
         QVERIFY(graph.find(u"producer/shop"_s)->problem.contains(u"no ACL allows it"));
         QCOMPARE(graph.find(u"producer/fine"_s)->health, ui::FlowHealth::ok);
     }
+    void many_unused_topics_make_room_for_the_flows() {
+        ui::FlowInputs inputs;
+        inputs.traffic = {flowWrite("shop", "orders")};
+        inputs.topics = {{"orders"}};
+        for (int i = 0; i < 8; ++i) inputs.topics.push_back({"quiet-" + std::to_string(i)});
+        ui::FlowGraph few = ui::buildFlowGraph(inputs);
+        QCOMPARE(ui::removeUnusedTopics(few), 0);
+        inputs.topics.push_back({"one-more"});
+        ui::FlowGraph many = ui::buildFlowGraph(inputs);
+        QCOMPARE(ui::removeUnusedTopics(many), 9);
+        QCOMPARE(many.nodes.size(), std::size_t{2});
+    }
     void internal_topics_and_the_record_browser_are_left_out() {
         auto inputs = flowInputs({flowWrite("shop", "in", 5), flowRead("tail", "in", 4),
                                   flowWrite("worker", "__configs"), flowWrite("old", "deleted"),

@@ -22,6 +22,7 @@ struct DataFlowPage::Update {
     FlowGraph graph;
     FlowLayout layout;
     bool limited = false;
+    int unusedTopics = 0;
 };
 
 void addDataFlowPanes(PaneRegistry& registry) {
@@ -145,8 +146,10 @@ void DataFlowPage::refresh() {
     const FlowFilter filter{filter_->text().trimmed(), focusId_, problemsOnly_->isChecked()};
     auto work = [inputs = sources_->inputs(), filter, before = view_->graphLayout(),
                  stop = stop_.get_token()] {
-        const FlowGraph matching = filterGraph(buildFlowGraph(inputs), filter);
+        FlowGraph matching = filterGraph(buildFlowGraph(inputs), filter);
+        const int unused = filter.text.isEmpty() ? removeUnusedTopics(matching) : 0;
         Update next{limitGraph(matching, max_flow_nodes)};
+        next.unusedTopics = unused;
         next.limited = next.graph != matching;
         next.layout = before.matches(next.graph) ? before : layOutFlow(next.graph, {.stop = stop});
         return next;
@@ -164,6 +167,9 @@ void DataFlowPage::apply(const Update& next) {
     QStringList notes = sources_->limitations() << next.layout.problem;
     if (next.limited)
         notes << DataFlow::tr("The graph is too large to show in full. Use the filter, or focus on a node.");
+    if (next.unusedTopics > 0)
+        notes << DataFlow::tr("%1 topics without producers or consumers are hidden. The filter finds them.")
+                     .arg(format::number(next.unusedTopics));
     setOptionalText(limitations_, notes.join(u' ').trimmed());
     splitter_->setVisible(!nodes.empty());
     empty_->setVisible(nodes.empty());

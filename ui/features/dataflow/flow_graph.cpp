@@ -64,6 +64,17 @@ FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter) {
     return graph;
 }
 
+int removeUnusedTopics(FlowGraph& graph) {
+    constexpr int max_unused = 8;
+    std::set<QString> used;
+    for (const auto& [ends, edge] : graph.edges) used.insert({ends.first, ends.second});
+    const auto isUnused = [&used](const auto& entry) {
+        return entry.second.kind == FlowKind::topic && !used.contains(entry.first);
+    };
+    if (used.empty() || std::ranges::count_if(graph.nodes, isUnused) <= max_unused) return 0;
+    return static_cast<int>(std::erase_if(graph.nodes, isUnused));
+}
+
 FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
     if (graph.nodes.size() <= maxNodes && graph.edges.size() <= 2 * maxNodes) return graph;
     // Rates play no part in the order, because every change of the selection would move the nodes.

@@ -62,6 +62,10 @@ struct FlowFilter {
 };
 FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter);
 
+/// Removes the topics that nothing writes or reads, if there are so many that they would crowd out the
+/// flows. Returns how many it removed.
+int removeUnusedTopics(FlowGraph& graph);
+
 /// Keeps at most `maxNodes` nodes and twice as many edges. Problems come first. Topics then take turns, so
 /// that one with thousands of clients does not displace the others.
 FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes);
