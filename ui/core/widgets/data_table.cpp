@@ -129,8 +129,9 @@ void DataTable::distributeWidth() {
             continue;
         }
         const int readable = digit * (column == 0 ? 20 : 12); // The first column names the row.
-        const int least =
-            std::max({header->sectionSizeHint(column), it.minimum, std::min(it.content, readable)});
+        // The first column names the row, so the last ones scroll out of view before it is cut much.
+        const int kept = column == 0 ? std::max(readable, viewport()->width() * 2 / 5) : readable;
+        const int least = std::max({header->sectionSizeHint(column), it.minimum, std::min(it.content, kept)});
         wanted += ranges.emplace_back(Range{column, least, std::max(least, it.content)}).most;
     }
     // Finds the largest limit on a column's width at which all columns fit.

@@ -39,6 +39,7 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     batches_->empty().setCompact();
     properties_ =
         new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}}, this);
+    batches_->table().setTextElideMode(Qt::ElideMiddle); // The offsets follow the topic's name.
     tabs_->addTab(batches_, tr("Batches"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
     tabs_->addTab(properties_, tr("Properties"));

@@ -20,7 +20,7 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     bar_->enableMultiTopicMode();
     warnings_ = new Banner(this);
     picker_ = new TopicPicker(cluster_.bridge(), this);
-    QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 3);
+    QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 2);
     QVBoxLayout* column = beginPage(this, tr("Search records"), {}, {});
     column->addWidget(bar_);
     column->addWidget(warnings_);
