@@ -79,6 +79,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     clock_ = new QLabel(&bar);
     summary_->setFont(style::font(style::Text::caption));
     clock_->setFont(style::font(style::Text::caption));
+    summary_->installEventFilter(this);
     bar.addWidget(summary_, 1);
     auto* internal = new QCheckBox(tr("Show internal"), &bar);
     internal->setObjectName(u"showInternal"_s);
@@ -111,6 +112,12 @@ void StatusLine::setCluster(ClusterContext* cluster) {
         connect(&Health::of(cluster_->bridge()), &Health::changed, this, &StatusLine::update);
     }
     update();
+}
+
+bool StatusLine::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize)
+        QMetaObject::invokeMethod(this, &StatusLine::update, Qt::QueuedConnection);
+    return false;
 }
 
 void StatusLine::updateHealth() {

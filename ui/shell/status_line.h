@@ -23,6 +23,9 @@ public:
 signals:
     void problemsRequested();
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     struct Usage {
         qint64 residentBytes = 0;

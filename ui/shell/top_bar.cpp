@@ -74,11 +74,19 @@ void TopBar::setBreadcrumb(ClusterContext* cluster, const QString& name, const Q
         if (cluster_) connect(&cluster_->bridge(), &SessionBridge::clusterChanged, this, &TopBar::update);
     }
     name_->setText(name);
-    breadcrumbLabel_->setText(crumbs.isEmpty() ? QString() : u"›  "_s + crumbs.join(u"  ›  "_s));
-    // The cluster's name gives way first, because the sidebar also shows it.
-    breadcrumbLabel_->setMinimumWidth(0);
-    breadcrumbLabel_->setMinimumWidth(std::min(breadcrumbLabel_->sizeHint().width(), 130));
+    crumbs_ = crumbs;
     update();
+    fitBreadcrumb();
+}
+
+/// The cluster's name gives way to the page's, because the sidebar also shows it.
+void TopBar::fitBreadcrumb() {
+    const QString path = crumbs_.join(u"  ›  "_s);
+    name_->show();
+    breadcrumbLabel_->setText(path.isEmpty() ? path : u"›  "_s + path);
+    if (!cluster_ || path.isEmpty() || layout()->sizeHint().width() <= width()) return;
+    name_->hide();
+    breadcrumbLabel_->setText(path);
 }
 
 void TopBar::update() {

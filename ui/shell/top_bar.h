@@ -28,11 +28,16 @@ signals:
     void stopClicked();
     void paletteClicked();
 
+protected:
+    void resizeEvent(QResizeEvent*) override { fitBreadcrumb(); }
+
 private:
     void update();
+    void fitBreadcrumb();
 
     Navigator& navigator_;
     QPointer<ClusterContext> cluster_;
+    QStringList crumbs_;
     QToolButton* backButton_ = nullptr;
     QToolButton* forwardButton_ = nullptr;
     QLabel* name_ = nullptr;
