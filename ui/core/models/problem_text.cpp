@@ -339,7 +339,9 @@ ClientHealthText textOf(const api::ClientHealth& health) {
     case api::ClientCause::denied: {
         if (!health.denial) break;
         api::AccessRefused denial = *health.denial;
-        denial.client_id.clear(); // The caller names the client.
+        // The caller names the client, so the message names only who it is to the broker.
+        denial.client_id.clear();
+        if (!denial.principal.empty()) denial.host = denial.principal;
         return {Problems::tr("Denied"), denialMessage(denial), denialRemedy(*health.denial)};
     }
     case api::ClientCause::errors:
