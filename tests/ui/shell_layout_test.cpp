@@ -198,6 +198,9 @@ private slots:
     void produce_shows_five_lines_of_the_value_at_1100_by_700() {
         ShellLayout f;
         f.window().resize(1100, 700);
+        for (const ui::PaneInfo* visited : f.window().registry().panes(ui::PaneArea::page))
+            f.cluster.go(visited->id);
+        f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
         f.cluster.run(u"produce.show"_s);
         support::settle(f);
         const auto* value = qobject_cast<QPlainTextEdit*>(f.window().focusWidget());

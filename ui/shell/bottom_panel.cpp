@@ -45,6 +45,10 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     splitter_.installEventFilter(this);
     for (Banner* banner : splitter_.widget(0)->findChildren<Banner*>(Qt::FindDirectChildrenOnly))
         banner->installEventFilter(this);
+    // The panel gets back the height that it gave to a tall page.
+    for (auto* pages : splitter_.widget(0)->findChildren<QStackedWidget*>(Qt::FindDirectChildrenOnly))
+        connect(pages, &QStackedWidget::currentChanged, this, &BottomPanel::applyHeight,
+                Qt::QueuedConnection);
 
     const QSettings stored;
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
