@@ -1,6 +1,7 @@
 #include "ui/features/faults/what_if_dialog.h"
 
 #include "api/commands/fault_commands.h"
+#include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/partition_text.h"
@@ -147,10 +148,13 @@ api::Loss WhatIfDialog::selectedLoss() const {
 
 void WhatIfDialog::refresh() {
     const api::Loss loss = selectedLoss();
-    const api::WhatIf prediction = api::what_if(cluster_.bridge().rows(), loss);
+    api::WhatIf prediction = api::what_if(cluster_.bridge().rows(), loss);
+    showGroups(loss, prediction); // It needs the partitions of __consumer_offsets.
+    std::erase_if(prediction.partitions, [](const api::PartitionOutcome& it) {
+        return it.outcome >= api::Outcome::leader_moves && isTopicHidden(it.key.topic);
+    });
     predictionView_->setWhatIf(prediction);
     model_.set(prediction);
-    showGroups(loss, prediction);
     QStringList names;
     for (const api::NodeRef& node : prediction.lost) names << nodeName(node);
     losesNodes_ = !names.isEmpty();
@@ -176,13 +180,14 @@ void WhatIfDialog::showGroups(const api::Loss& loss, const api::WhatIf& predicti
         members.removeDuplicates();
         const QString memberText = members.isEmpty() ? tr("none") : members.join(u", "_s);
         const QString text = outcomeText(outcome);
-        lines.push_back(
-            {qt(outcome.group),
-             {{qt(outcome.group), {}, qt(outcome.group)}, {memberText, {}, memberText}, {text, {}, text}}});
+        lines.push_back({qt(outcome.group),
+                         {{readableName(outcome.group), {}, qt(outcome.group)},
+                          {memberText, {}, memberText},
+                          {text, {}, text}}});
         names << (outcome.members > 0
-                      ? tr("%1 (%2)").arg(qt(outcome.group),
+                      ? tr("%1 (%2)").arg(readableName(outcome.group),
                                           memberCount(static_cast<std::size_t>(outcome.members)))
-                      : qt(outcome.group));
+                      : readableName(outcome.group));
     }
     groups_.set(std::move(lines));
     tabs_->setTabText(1, hit.empty() ? tr("Groups") : tr("Groups %1").arg(format::number(std::ssize(hit))));
