@@ -114,6 +114,8 @@ private:
             }
         }
         if (visitedTabs_.size() > before) return;
+        for (const auto& button : visibleInPage<QAbstractButton>())
+            if (button && button->text() == "Analyze"_L1) button->click();
         save(name);
         for (const auto& button : visibleInPage<QAbstractButton>()) {
             if (!button || !button->isVisible() || !button->isEnabled() || !button->text().endsWith(u'…'))

@@ -52,6 +52,7 @@ bool hasName(QWidget& widget) {
 bool isReachable(const QWidget& widget) {
     const auto takesTab = [](const QWidget* it) { return (it->focusPolicy() & Qt::TabFocus) != 0; };
     const auto* button = qobject_cast<const QAbstractButton*>(&widget);
+    if (widget.window()->inherits("ui::CommandPalette")) return true; // Its field passes them to its list.
     if (button && button->group()) return std::ranges::any_of(button->group()->buttons(), takesTab);
     return takesTab(&widget) || (button && button->autoExclusive());
 }

@@ -1,5 +1,6 @@
-// riparium_screenshots FOLDER FRAMES: takes the pictures of the README and the user guide, and saves the frames
-// of the README's animation in the folder FRAMES. The window runs without a display, on a real cluster with load generators. tests/screenshots builds and runs it.
+// riparium_screenshots FOLDER FRAMES: takes the pictures of the README and the user guide, and saves the
+// frames of the README's animation in the folder FRAMES. The window runs without a display, on a real cluster
+// with load generators. tests/screenshots builds and runs it.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
@@ -56,7 +57,8 @@ QImage withPalette(const QImage& picture) {
 
 class Screenshots {
 public:
-    Screenshots(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& folder, const QString& frames)
+    Screenshots(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& folder,
+                const QString& frames)
         : window_(window), cluster_(cluster), folder_(folder), frames_(frames) {}
 
     void takeAll() {
@@ -198,7 +200,8 @@ int main(int argc, char** argv) {
     ui::style::Theme::instance().start(app);
     ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
     try {
-        takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1), QApplication::arguments().at(2));
+        takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1),
+                        QApplication::arguments().at(2));
     } catch (const std::runtime_error& error) {
         qWarning("%s.", error.what());
         return 1;

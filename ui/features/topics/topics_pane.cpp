@@ -177,9 +177,8 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
                            [this, name, page = service.page] { cluster_.go(page, {u"topic"_s, name}); });
     menu.addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu.addSeparator();
-    QAction* purge = menu.addAction(tr("Delete records…"), this, [this, row = *topic] {
-        promptDeleteRecords(cluster_, row, window());
-    });
+    QAction* purge = menu.addAction(tr("Delete records…"), this,
+                                    [this, row = *topic] { promptDeleteRecords(cluster_, row, window()); });
     QAction* remove = menu.addAction(tr("Delete topic…"), this, &TopicsPane::deleteTopic);
     for (QAction* action : {purge, remove}) {
         action->setEnabled(reason.isEmpty() && !isProtectedTopic(*topic));
