@@ -6935,6 +6935,10 @@ rack của controller</translation>
         <source>Warning</source>
         <translation>Cảnh báo</translation>
     </message>
+    <message>
+        <source>%1 topics without producers or consumers are hidden. The filter finds them.</source>
+        <translation>%1 topic không có producer hay consumer đang bị ẩn. Bộ lọc sẽ tìm thấy chúng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::DataStatusText</name>
