@@ -75,8 +75,12 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     lags.update(now);
     std::map<std::string, FlowGroup> all;
     for (const auto& [key, row] : bridge.groups()) {
-        FlowGroup& group =
-            all[row.id] = {.members = row.members, .isLagRising = isLagRising(lags.find(row.id))};
+        // The health of a group's members decides, where there is one, so that all pages agree.
+        const auto isBehind = [&row](const api::Client& it) { return it.health.group == row.id; };
+        const bool isRising = row.members > 0 && !cluster_.isExternal()
+                                  ? std::ranges::any_of(Health::of(bridge).clients(), isBehind)
+                                  : isLagRising(lags.find(row.id));
+        FlowGroup& group = all[row.id] = {.members = row.members, .isLagRising = isRising};
         for (const api::GroupOffset& place : row.offsets)
             if (!group.topics.contains(place.topic))
                 group.topics[place.topic] = {

@@ -1,6 +1,5 @@
 #include "ui/features/msk/account_page.h"
 
-
 #include <QFormLayout>
 #include <QPlainTextEdit>
 #include <QRegularExpression>

@@ -1,6 +1,5 @@
 #include "ui/features/msk/configurations_tab.h"
 
-
 #include <QFormLayout>
 #include <QPlainTextEdit>
 
