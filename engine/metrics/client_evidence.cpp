@@ -12,6 +12,8 @@ namespace {
 constexpr std::int64_t occurrence_pause_s = 60;
 /// Members send a heartbeat every few seconds.
 constexpr std::int64_t group_activity_s = 15;
+/// A member that waits for a rebalance sends nothing, for up to the default max.poll.interval.ms.
+constexpr std::int64_t rebalance_wait_s = 300;
 constexpr std::int64_t min_commit_spacing_s = 5;
 constexpr std::size_t max_commits = 12;
 
@@ -25,6 +27,12 @@ void shorten_text(std::string& text) {
 
 bool denies_records(const api::AccessRefused& denial) {
     return denial.operation == api::Operation::read || denial.operation == api::Operation::write;
+}
+
+/// Whether a client is still in a group. One that goes on fetching without the group's requests has left it.
+bool is_member(std::int64_t now, std::int64_t group_tick, std::int64_t activity_tick) {
+    return now - group_tick <=
+           (activity_tick - group_tick > group_activity_s ? group_activity_s : rebalance_wait_s);
 }
 
 std::optional<std::int64_t> age_of(std::int64_t then, std::int64_t now) {
@@ -87,7 +95,7 @@ void ClientHistory::add(std::int64_t tick, const ClientSample& sample) {
     misdirected_.add(tick, sample.misdirected);
     throttles_.add(tick, sample.throttle_ms > 0 ? 1 : 0);
     if (sample.throttle_ms > 0) throttle_ms_ = sample.throttle_ms;
-    std::erase_if(groups_, [tick](const auto& group) { return tick - group.second > group_activity_s; });
+    std::erase_if(groups_, [&](const auto& group) { return !is_member(tick, group.second, activity_tick_); });
     for (const std::string& group : sample.groups)
         if (groups_.size() < ClientSample::max_groups || groups_.contains(group)) groups_[group] = tick;
 }
@@ -125,7 +133,7 @@ void ClientHistory::set_connected(std::int32_t broker, bool connected, const Clu
 std::vector<std::string> ClientHistory::groups(std::int64_t tick) const {
     std::vector<std::string> active;
     for (const auto& [group, last] : groups_)
-        if (tick - last <= group_activity_s) active.push_back(group);
+        if (is_member(tick, last, left_ ? tick : activity_tick_)) active.push_back(group);
     return active;
 }
 

@@ -44,6 +44,15 @@ double value_of(const metrics::MetricsAggregator& aggregator, std::string_view m
 class MetricsTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_silent_member_stays_in_its_group_while_a_rebalance_can_last() {
+        metrics::ClientHistory waiting, assigned;
+        for (metrics::ClientHistory* client : {&waiting, &assigned}) client->add(0, {.groups = {"billing"}});
+        waiting.add(100, {});
+        assigned.add(100, {.fetch_version = 12});
+        QCOMPARE(waiting.groups(100), std::vector<std::string>{"billing"});
+        QVERIFY(waiting.groups(301).empty());
+        QVERIFY(assigned.groups(100).empty());
+    }
     void percentiles_are_accurate_to_one_percent_at_every_magnitude() {
         base::Rng rng(7);
         metrics::Histogram halves[2];
