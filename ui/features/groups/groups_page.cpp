@@ -55,7 +55,11 @@ void GroupsPage::refresh() {
         if (isGroupHidden(group.id) &&
             std::ranges::none_of(Health::of(cluster_.bridge()).problems(), isAboutGroup))
             continue;
-        const std::optional<qint64> lag = api::lag_of(cluster_.bridge().rows(), group.offsets);
+        // The rows are as new as the end offsets. The last poll may be from when the page was last shown.
+        const api::RowStore& rows = cluster_.bridge().rows();
+        const auto row = rows.groups.find({group.id});
+        const bool hasRow = row != rows.groups.end() && !row->second.offsets.empty();
+        const std::optional<qint64> lag = api::lag_of(rows, hasRow ? row->second.offsets : group.offsets);
         behind += lag.value_or(0);
         const auto members = static_cast<qlonglong>(group.members.size());
         const auto textCell = [](const std::string& word) {
