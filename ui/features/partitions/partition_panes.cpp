@@ -19,7 +19,7 @@ struct PartitionPanes {
 QString unhealthyCount(const ClusterContext& cluster) {
     if (!cluster.isRunning()) return {};
     const Health* health = Health::find(cluster.bridge());
-    if (!health) return {};
+    if (!health || health->summary().verdict == api::Verdict::maintenance) return {};
     const std::int64_t bad = health->summary().partitions.count(api::PartitionState::under_replicated);
     return bad > 0 ? u"⚠ "_s + QString::number(bad) : QString();
 }
