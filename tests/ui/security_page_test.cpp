@@ -478,6 +478,23 @@ private slots:
             QVERIFY2(remedy.endsWith(u'.') && !remedy.contains(u'%'), number);
         }
     }
+    void a_link_from_a_client_selects_its_denial() {
+        SecurityPageFixture rig;
+        ui::SecurityPage page(*rig.cluster);
+        page.show();
+        for (const char* name : {"shop", "billing"}) {
+            api::AccessRefused refused = refusal(api::RefusalCause::acl_missing);
+            refused.principal = "User:ANONYMOUS";
+            refused.client_id = name;
+            rig.session->next.events.push_back({1000, refused});
+        }
+        rig.drain();
+        for (const QString& name : {u"shop"_s, u"billing"_s}) {
+            page.open({u"refusals"_s, name});
+            QVERIFY(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key().startsWith(
+                name));
+        }
+    }
     void repeated_denials_are_merged_into_one_row_with_a_fix() {
         SecurityPageFixture rig;
         ui::SecurityPage page(*rig.cluster);
@@ -533,3 +550,4 @@ private:
 
 RIPARIUM_TEST(SecurityPageTest)
 #include "security_page_test.moc"
+#include "ui/core/widgets/table_card.h"

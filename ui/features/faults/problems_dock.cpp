@@ -84,7 +84,8 @@ std::size_t registryProblemCount(const ClusterContext& cluster) {
 int currentProblemCount(const ClusterContext& cluster) {
     const Health* health = Health::find(cluster.bridge());
     const PipelineMonitor* pipelines = PipelineMonitor::find(cluster);
-    return static_cast<int>((health ? health->problems().size() : 0) + registryProblemCount(cluster) +
+    const auto unplanned = health ? std::ranges::count(health->problems(), false, &api::Problem::planned) : 0;
+    return static_cast<int>(static_cast<std::size_t>(unplanned) + registryProblemCount(cluster) +
                             (pipelines ? pipelines->withProblems().size() : 0));
 }
 
@@ -132,7 +133,8 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::client:
         return cluster.go(u"clients"_s, {qt(problem.client->name.id)});
     case Remedy::denied:
-        return cluster.go(u"security"_s, {u"refusals"_s});
+        return cluster.go(u"security"_s,
+                          {u"refusals"_s, problem.client ? qt(problem.client->name.id) : QString()});
     case Remedy::group:
         return cluster.go(u"group"_s, {qt(problem.client->health.group)});
     case Remedy::partitions:

@@ -110,8 +110,9 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     list_->setFilter(filter_);
     column->addWidget(detail_ = new DetailPane(this));
     const auto capture = [this] { cluster_.go(u"wire"_s, {u"client"_s, qt(selected_.name.id)}); };
-    deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this,
-                               [this] { cluster_.go(u"security"_s, {u"refusals"_s}); });
+    deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this, [this] {
+        cluster_.go(u"security"_s, {u"refusals"_s, qt(selected_.name.id)});
+    });
     groupButton_ = makeButton(tr("Show group"), "showGroup", this,
                               [this] { cluster_.go(u"group"_s, {qt(selected_.health.group)}); });
     detail_->addActions(

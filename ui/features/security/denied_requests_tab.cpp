@@ -126,6 +126,14 @@ void DeniedRequestsTab::buildDetail() {
     detail_->body()->addStretch(1);
 }
 
+void DeniedRequestsTab::selectClient(const std::string& id) {
+    refresh();
+    const Refusal* latest = nullptr;
+    for (const Refusal& it : refusals_.all())
+        if (it.event.client_id == id && (!latest || it.lastMs > latest->lastMs)) latest = &it;
+    if (latest) list_->select(latest->key);
+}
+
 void DeniedRequestsTab::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;

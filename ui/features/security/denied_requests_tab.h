@@ -27,6 +27,8 @@ public:
     explicit DeniedRequestsTab(ClusterContext& cluster, QWidget* parent = nullptr);
 
     int count() const { return static_cast<int>(refusals_.all().size()); }
+    /// Selects the latest denial of this client ID, if it has one.
+    void selectClient(const std::string& id);
 
 signals:
     void countChanged();

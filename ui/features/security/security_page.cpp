@@ -50,6 +50,8 @@ void SecurityPage::open(const QStringList& path) {
     for (int tab = 0; tab < tabs_->count(); ++tab)
         if (tabs_->widget(tab)->objectName() == path.front() && tabs_->isTabVisible(tab))
             tabs_->setCurrentIndex(tab);
+    if (path.front() == "refusals"_L1 && path.size() > 1)
+        deniedRequests_->selectClient(path[1].toStdString());
 }
 
 bool SecurityPage::find() {
