@@ -8855,6 +8855,10 @@ rack của controller</translation>
         <source>%1 of %2 used. The forecast uses the produce rate of the last minutes and each topic&apos;s retention.</source>
         <translation>Đã dùng %1 trên %2. Dự báo dựa vào tốc độ ghi trong vài phút gần đây và thời gian lưu giữ của từng topic.</translation>
     </message>
+    <message>
+        <source>+ %1 internal</source>
+        <translation>+ %1 nội bộ</translation>
+    </message>
 </context>
 <context>
     <name>ui::HomePanes</name>
