@@ -184,7 +184,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         refreshNextStep();
     };
     connect(&bridge, &SessionBridge::clusterChanged, this, all);
-    // Frequent changes are repainted at most every 100 ms, which still looks immediate.
+    // Changes of state are repainted at most every 100 ms, which still looks immediate.
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(100ms);
     connect(&refreshTimer_, &QTimer::timeout, this, [this] {
@@ -195,31 +195,42 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     const auto soon = [this] {
         if (!refreshTimer_.isActive()) refreshTimer_.start();
     };
-    connect(&bridge, &SessionBridge::controllersChanged, this, soon);
-    connect(&bridge, &SessionBridge::brokersChanged, this, soon);
+    // Rates and offsets change all the time, and repainting for each change would take a fifth of a core.
+    auto* figuresTimer = new QTimer(this);
+    figuresTimer->setSingleShot(true);
+    connect(figuresTimer, &QTimer::timeout, this, soon);
+    const auto within = [figuresTimer](std::chrono::milliseconds delay) {
+        return [figuresTimer, delay] {
+            if (!figuresTimer->isActive() || figuresTimer->remainingTimeAsDuration() > delay)
+                figuresTimer->start(delay);
+        };
+    };
+    const auto later = within(900ms);
+    connect(&bridge, &SessionBridge::controllersChanged, this, later);
+    connect(&bridge, &SessionBridge::brokersChanged, this, later);
+    connect(&bridge, &SessionBridge::applicationsChanged, this, later);
+    connect(&bridge, &SessionBridge::linksChanged, this,
+            within(5s)); // Heartbeats change them even when idle.
     connect(&bridge, &SessionBridge::partitionsChanged, this,
-            [this, soon](const auto& changed, const auto& gone) {
+            [this, later](const auto& changed, const auto& gone) {
                 for (const auto* keys : {&changed, &gone})
                     forecaster_.sample(cluster_.bridge().rows(), *keys, QDateTime::currentMSecsSinceEpoch());
+                later();
+            });
+    connect(&bridge, &SessionBridge::faultsChanged, this, soon);
+    connect(&bridge, &SessionBridge::reachChanged, this, soon);
+    // The headline changes together with the banner and the sidebar.
+    connect(&Health::of(bridge), &Health::changed, this,
+            [this, soon, later, shown = api::Summary()]() mutable {
+                const api::Summary& summary = Health::of(cluster_.bridge()).summary();
+                if (std::exchange(shown, summary) == summary) return later();
+                refreshTotals();
                 soon();
             });
-    // Heartbeats change the link rates even in an idle cluster, so repaint for those less often.
-    auto* later = new QTimer(this);
-    later->setSingleShot(true);
-    connect(later, &QTimer::timeout, this, soon);
-    connect(&bridge, &SessionBridge::linksChanged, this, [later] {
-        if (!later->isActive()) later->start(5s);
-    });
-    connect(&bridge, &SessionBridge::faultsChanged, this, soon);
-    connect(&bridge, &SessionBridge::applicationsChanged, this, soon);
-    // The headline changes together with the banner and the sidebar.
-    connect(&Health::of(bridge), &Health::changed, this, [this, soon, shown = api::Verdict()]() mutable {
-        const api::Verdict verdict = Health::of(cluster_.bridge()).summary().verdict;
-        if (std::exchange(shown, verdict) != verdict) refreshTotals();
-        soon();
-    });
-    connect(&bridge, &SessionBridge::topicsChanged, this, [this] {
-        if (isVisible()) refreshTotals();
+    connect(&bridge, &SessionBridge::topicsChanged, this, [this, later, known = std::size_t{0}]() mutable {
+        const std::size_t count = cluster_.bridge().topics().size();
+        if (std::exchange(known, count) != count && isVisible()) refreshTotals();
+        later();
         refreshNextStep();
     });
 
