@@ -3480,6 +3480,10 @@ rack của controller</translation>
         <source>External cluster</source>
         <translation>Cụm bên ngoài</translation>
     </message>
+    <message>
+        <source>Go to…</source>
+        <translation>Đi tới…</translation>
+    </message>
 </context>
 <context>
     <name>ui::CompareDialog</name>

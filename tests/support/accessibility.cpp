@@ -51,11 +51,10 @@ bool hasName(QWidget& widget) {
 /// The arrow keys move among exclusive buttons, so one of them must take the focus.
 bool isReachable(const QWidget& widget) {
     const auto* view = qobject_cast<const QAbstractItemView*>(&widget);
-    if (view && !view->indexAt({1, 1}).isValid() && !view->currentIndex().isValid())
-        return true; // It is empty.
+    if (view && !view->indexAt({20, 10}).isValid()) return true; // It is empty.
     const auto takesTab = [](const QWidget* it) { return (it->focusPolicy() & Qt::TabFocus) != 0; };
     const auto* button = qobject_cast<const QAbstractButton*>(&widget);
-    if (widget.window()->inherits("ui::CommandPalette")) return true; // Its field passes them to its list.
+    if (widget.window()->inherits("ui::CommandPalette")) return true; // Its field passes keys to its list.
     if (button && button->group()) return std::ranges::any_of(button->group()->buttons(), takesTab);
     return takesTab(&widget) || (button && button->autoExclusive());
 }

@@ -32,6 +32,7 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
                                ClusterContext* cluster, QWidget* window)
     : QDialog(window, Qt::Dialog | Qt::FramelessWindowHint) {
     setObjectName(u"commandPalette"_s);
+    setWindowTitle(tr("Go to…"));
     setAccessibleName(tr("Go to"));
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
