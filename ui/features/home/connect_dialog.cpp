@@ -150,6 +150,8 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     fields->addWidget(fromOutsideNote_ = makeFieldCaption({}, this));
     fields->addStretch(1);
     tabs_ = new QTabWidget(this);
+    tabs_->setUsesScrollButtons(false); // Every client stays in view, if need be with a shortened name.
+    tabs_->setElideMode(Qt::ElideRight);
     tabs_->setDocumentMode(true);
 
     auto* sides = new QHBoxLayout;

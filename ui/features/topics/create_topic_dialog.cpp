@@ -38,7 +38,7 @@ CreateTopicDialog::CreateTopicDialog(ClusterContext& cluster, QWidget* parent)
                                  [this](const api::ResponseBody& response) { onResponse(response); });
     });
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &DialogFrame::validate);
-    resizeInCharacters(84);
+    resizeInCharacters(94);
 }
 
 void CreateTopicDialog::addName() {
