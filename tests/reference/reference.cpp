@@ -189,7 +189,7 @@ void benchmark(support::ReferenceWindow& reference) {
     qInfo("Event-loop gap: p99 %.0f ms, worst %.0f ms", gapsMs.percentile(0.99), gapsMs.percentile(1));
     reference.cluster().go(u"home"_s);
     for (const char* command : {"resume", "pause"}) {
-        reference.tellClients(command);
+        reference.commandClients(command);
         observeFor(15s);
         const double before = threadCpuSeconds();
         observeFor(20s);

@@ -57,7 +57,7 @@ ReferenceWindow::~ReferenceWindow() {
     script_.waitForFinished();
 }
 
-QJsonObject ReferenceWindow::tellClients(const QByteArray& command) {
+QJsonObject ReferenceWindow::commandClients(const QByteArray& command) {
     script_.write(command + '\n');
     return readAnswer();
 }

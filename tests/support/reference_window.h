@@ -22,7 +22,7 @@ public:
     ui::MainWindow& window() { return *window_; }
     ui::ClusterContext& cluster() { return *cluster_; }
     /// Sends "counts", "pause" or "resume" to the clients, and returns their counts by client ID.
-    QJsonObject tellClients(const QByteArray& command);
+    QJsonObject commandClients(const QByteArray& command);
 
 private:
     QJsonObject readAnswer();

@@ -115,7 +115,7 @@ private slots:
 
     void data_flow_shows_the_rates_that_the_clients_count() {
         constexpr int window_ms = 15'000;
-        reference_->tellClients("resume");
+        reference_->commandClients("resume");
         reference_->cluster().go(u"dataflow"_s);
         reference_->window().findChild<ui::Choice*>(u"flowWindow"_s)->choose(window_ms / 1000);
         QElapsedTimer clock;
@@ -123,7 +123,7 @@ private slots:
         std::deque<std::pair<qint64, QJsonObject>> past;
         // Both sides measure the same interval, so a slow machine only delays the moment at which they agree.
         const auto mismatches = [&] {
-            counts_ = reference_->tellClients("counts");
+            counts_ = reference_->commandClients("counts");
             past.emplace_back(clock.elapsed(), counts_);
             while (past.size() > 1 && past[1].first <= clock.elapsed() - window_ms) past.pop_front();
             const auto ms = static_cast<double>(past.back().first - past.front().first);
@@ -155,7 +155,7 @@ private slots:
     }
 
     void topics_and_overview_count_the_acknowledged_records() {
-        counts_ = reference_->tellClients("pause");
+        counts_ = reference_->commandClients("pause");
         reference_->cluster().go(u"topics"_s);
         for (const QString& topic : {orders_, payments_, topicOf(u"legacy-ledger-exporter"_s)})
             QTRY_COMPARE(cell(topic, u"Records"_s), acknowledged(topic));
@@ -169,7 +169,7 @@ private slots:
     }
 
     void every_page_shows_the_lag_that_the_clients_count() {
-        counts_ = reference_->tellClients("pause");
+        counts_ = reference_->commandClients("pause");
         QVERIFY(lagOf(slowGroup_) > 0);
         for (const QString& group : groups_) {
             reference_->cluster().go(u"groups"_s);
@@ -192,7 +192,7 @@ private slots:
     }
 
     void services_count_the_records_that_were_produced() {
-        counts_ = reference_->tellClients("pause");
+        counts_ = reference_->commandClients("pause");
         reference_->cluster().go(u"pipelines"_s);
         QTRY_COMPARE_WITH_TIMEOUT(cell(u"notify-customer"_s, u"Delivered"_s), acknowledged(payments_),
                                   long_wait_ms);
@@ -204,7 +204,7 @@ private slots:
     }
 
     void lag_and_records_stay_the_same_during_a_rolling_restart() {
-        counts_ = reference_->tellClients("pause");
+        counts_ = reference_->commandClients("pause");
         ui::SessionBridge& bridge = reference_->cluster().bridge();
         const auto figures = [&] {
             const auto group = bridge.groups().find({slowGroup_.toStdString()});

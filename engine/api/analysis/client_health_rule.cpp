@@ -96,7 +96,7 @@ ClientHealth judge_lag(const ClientEvidence& client, const GroupEvidence& group)
     if (!client.connected || group.lag <= group.partitions) return {};
     const bool stalled = group.idle_s >= stalled_s;
     if (!stalled && !lag_grows(group.commits)) return {};
-    // Brokers cannot tell a paused consumer from a blocked one, so lag alone is never a failure.
+    // Brokers cannot distinguish a paused consumer from a blocked one, so lag alone is never a failure.
     return {.state = ClientState::degraded,
             .cause = stalled ? ClientCause::lag_stalled : ClientCause::lag_growing,
             .amount = group.lag,

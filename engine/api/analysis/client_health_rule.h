@@ -10,7 +10,7 @@ namespace api {
 struct Occurrences {
     static constexpr std::int32_t window_s = 10;
     std::int64_t count = 0;          ///< 0 if it has not happened.
-    std::int64_t age_s = 0;          ///< Of the last one.
+    std::int64_t age_s = 0;          ///< The age of the last occurrence.
     std::int32_t recent_seconds = 0; ///< In how many of the last `window_s` seconds it happened.
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// The one rule that tells internal topics, groups and clients from the user's own. Something is internal if
-// Kafka, a service of Riparium or a vendor uses it for its own state. A partition is internal if its topic
+// The one rule that separates internal topics, groups and clients from the user's own. Something is internal
+// if Kafka, a service of Riparium or a vendor uses it for its own state. A partition is internal if its topic
 // is. The rule only decides what is listed: it grants and denies nothing. Pure; any thread.
 
 #include <string_view>

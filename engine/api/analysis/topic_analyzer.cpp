@@ -44,7 +44,7 @@ void TopicAnalyzer::add(std::int32_t partition, std::optional<base::Bytes> key,
     key_sizes_.add(key);
     value_sizes_.add(value);
     if (!key) return;
-    // Keys are told apart by a 64-bit hash. A collision among the keys that are kept is unlikely enough.
+    // Keys are identified by a 64-bit hash. A collision among the keys that are kept is unlikely enough.
     const std::uint64_t hash = std::hash<std::string_view>()(base::as_text(*key));
     sample_key(hash);
     count_key(hash, partition, *key);

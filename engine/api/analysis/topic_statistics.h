@@ -23,7 +23,7 @@ struct SizeStatistics {
 
 struct KeyStatistics {
     std::vector<base::Byte> prefix; ///< The key, or its start if it is long.
-    std::int64_t size = 0;          ///< Of the whole key, in bytes.
+    std::int64_t size = 0;          ///< The size of the whole key, in bytes.
     std::int32_t partition = 0;     ///< -1 if the key was seen in several partitions.
     std::int64_t records = 0;       ///< Too low by at most TopicStatistics::hot_key_error.
 };
@@ -31,7 +31,7 @@ struct KeyStatistics {
 struct PartitionStatistics {
     std::int32_t partition = 0;
     std::int64_t records = 0;
-    std::int64_t bytes = 0; ///< Of keys and values, before compression.
+    std::int64_t bytes = 0; ///< The size of keys and values, before compression.
 };
 
 struct TopicStatistics {
