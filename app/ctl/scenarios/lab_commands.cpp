@@ -6,6 +6,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/scenarios/step_runner.h"
 #include "app/ctl/table.h"
+#include "base/process/shell.h"
 #include "base/text.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/installer.h"
@@ -76,16 +77,12 @@ std::vector<std::string> missing_components(const Lab& lab) {
     return missing;
 }
 
-std::string shell_literal(std::string_view text) {
-    return fmt::format("'{}'", fmt::join(base::split(text, '\''), "'\\''"));
-}
-
 /// The commands that a student would type.
 std::string solution_text(const LabStep& step) {
     std::string text;
     for (const ScenarioStep& it : step.solution) {
         if (it.kind == ScenarioStep::Kind::wait || it.condition.filter) continue;
-        if (!it.input.empty()) text += "printf %s " + shell_literal(it.input) + " | ";
+        if (!it.input.empty()) text += "printf %s " + base::shell_quoted(it.input) + " | ";
         if (it.kind == ScenarioStep::Kind::run && !it.command.starts_with("ripariumctl "))
             text += "ripariumctl ";
         text += std::string(base::trimmed(it.command)) +
@@ -112,12 +109,13 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
     const fs::path folder = fs::path(cluster->data_dir) / "lab";
     std::error_code error;
     std::string script = fmt::format(
-        "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", shell_literal(folder.string()),
-        shell_literal(fs::read_symlink("/proc/self/exe", error).parent_path().string()), context_variable);
+        "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
+        base::shell_quoted(fs::read_symlink("/proc/self/exe", error).parent_path().string()),
+        context_variable);
     for (const auto& [name, value] : base::current_environment())
         if (const auto old = before.extract(name); !old || old.mapped() != value)
-            script += fmt::format("export {}={}\n", name, shell_literal(value));
-    for (const auto& [name, value] : before) script += "unset " + shell_literal(name) + '\n';
+            script += fmt::format("export {}={}\n", name, base::shell_quoted(value));
+    for (const auto& [name, value] : before) script += "unset " + base::shell_quoted(name) + '\n';
     auto files = scenario.lab->files;
     files["env.sh"] = script;
     base::Result<> done = storage::make_private_folder(folder);
@@ -323,7 +321,7 @@ base::Result<> LabSession::teach() {
                  {"script", script}},
                 prompt("{}\n{}\n\nDo the tasks in a second terminal. Prepare it with:\n  . {}\n",
                        "{}\n{}\n\nHãy làm các nhiệm vụ trong một terminal khác. Chuẩn bị nó bằng:\n  . {}\n",
-                       text(lab_.title), text(lab_.summary), shell_literal(script)));
+                       text(lab_.title), text(lab_.summary), base::shell_quoted(script)));
     for (std::int64_t index = 0; const LabStep& step : lab_.steps) {
         base::Result<> done;
         if (index++ < progress.steps_done) {

@@ -4,6 +4,7 @@
 #include "api/acl_text.h"
 #include "aws/msk/description.h"
 #include "aws/msk/name_mapping.h"
+#include "base/process/shell.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -13,12 +14,6 @@ namespace msk {
 namespace {
 
 using base::Json;
-
-std::string quote_shell_argument(std::string_view text) {
-    std::string word = "'";
-    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return word + '\'';
-}
 
 /// Replaces control characters, so that a name cannot break out of a comment.
 std::string replace_control_characters(std::string text) {
@@ -65,7 +60,7 @@ std::string cli_text(const ExportModel& it) {
         text += fmt::format(
             "printf %s {} > server.properties\nconfiguration=$(aws kafka create-configuration --name {} "
             "--server-properties fileb://server.properties --query Arn --output text)\n\n",
-            quote_shell_argument(print_properties(it.settings)), quote_shell_argument(name));
+            base::shell_quoted(print_properties(it.settings)), base::shell_quoted(name));
         base::make_at(request, "provisioned.configurationInfo") = {{"arn", expression("\"\x02"
                                                                                       "configuration\"")},
                                                                    {"revision", 1}};
@@ -80,22 +75,22 @@ std::string cli_text(const ExportModel& it) {
     for (const ExportModel::Topic& topic : it.topics)
         text += fmt::format("aws kafka create-topic --cluster-arn \"$cluster\" --topic-name {} "
                             "--partition-count {} --replication-factor {}{}\n",
-                            quote_shell_argument(topic.name), topic.partitions, topic.replication_factor,
+                            base::shell_quoted(topic.name), topic.partitions, topic.replication_factor,
                             topic.configs.empty()
                                 ? ""
                                 : fmt::format(" \\\n    --configs \"$(printf %s {} | base64 -w0)\"",
-                                              quote_shell_argument(print_properties(topic.configs))));
+                                              base::shell_quoted(print_properties(topic.configs))));
     if (!it.users.empty()) text += "\nkey=$(aws kms create-key --query KeyMetadata.Arn --output text)\n";
     for (std::size_t i = 0; i < it.users.size(); ++i)
-        text += fmt::format(
-            "secret=$(aws secretsmanager create-secret --name {} --kms-key-id \"$key\" "
-            "--query ARN --output text \\\n"
-            "    --secret-string {}\"$(head -c 18 /dev/urandom | base64)\"'\"}}')\n"
-            "aws kafka batch-associate-scram-secret --cluster-arn \"$cluster\" "
-            "--secret-arn-list \"$secret\"\n",
-            quote_shell_argument(fmt::format("AmazonMSK_{}_{}", name, identifier(it.users[i], i))),
-            quote_shell_argument(
-                fmt::format(R"({{"username": {}, "password": ")", base::json_text(Json(it.users[i])))));
+        text +=
+            fmt::format("secret=$(aws secretsmanager create-secret --name {} --kms-key-id \"$key\" "
+                        "--query ARN --output text \\\n"
+                        "    --secret-string {}\"$(head -c 18 /dev/urandom | base64)\"'\"}}')\n"
+                        "aws kafka batch-associate-scram-secret --cluster-arn \"$cluster\" "
+                        "--secret-arn-list \"$secret\"\n",
+                        base::shell_quoted(fmt::format("AmazonMSK_{}_{}", name, identifier(it.users[i], i))),
+                        base::shell_quoted(fmt::format(R"({{"username": {}, "password": ")",
+                                                       base::json_text(Json(it.users[i])))));
     if (!it.acls.empty()) text += "\n# From a machine that reaches the brokers:\n";
     for (const std::string& command : acl_commands(it)) text += "# " + command + '\n';
     return text;
@@ -184,13 +179,13 @@ std::vector<std::string> acl_commands(const ExportModel& model) {
         std::ranges::replace(kind, '_', '-');
         std::erase(operation, '_');
         if (acl.resource.kind != api::ResourceKind::cluster)
-            kind += ' ' + quote_shell_argument(acl.resource.name);
-        std::string command = fmt::format(
-            "kafka-acls.sh --bootstrap-server \"$BOOTSTRAP\" --command-config client.properties "
-            "--add --{0}-principal {1} "
-            "--{0}-host {2} --operation {3} --{4} --resource-pattern-type {5}",
-            acl.allow ? "allow" : "deny", quote_shell_argument(acl.principal), quote_shell_argument(acl.host),
-            operation, kind, api::kafka_name(acl.resource.pattern));
+            kind += ' ' + base::shell_quoted(acl.resource.name);
+        std::string command =
+            fmt::format("kafka-acls.sh --bootstrap-server \"$BOOTSTRAP\" --command-config client.properties "
+                        "--add --{0}-principal {1} "
+                        "--{0}-host {2} --operation {3} --{4} --resource-pattern-type {5}",
+                        acl.allow ? "allow" : "deny", base::shell_quoted(acl.principal),
+                        base::shell_quoted(acl.host), operation, kind, api::kafka_name(acl.resource.pattern));
         commands.push_back(replace_control_characters(std::move(command)));
     }
     return commands;
@@ -219,9 +214,9 @@ std::string export_text(Tool tool, const ExportModel& model) {
             std::string& command = remarks.emplace_back(
                 fmt::format("kafka-topics.sh --bootstrap-server \"$BOOTSTRAP\" --command-config "
                             "client.properties --create --topic {} --partitions {}",
-                            quote_shell_argument(topic.name), topic.partitions));
+                            base::shell_quoted(topic.name), topic.partitions));
             for (const auto& [key, value] : topic.configs)
-                command += " --config " + quote_shell_argument(key + '=' + value);
+                command += " --config " + base::shell_quoted(key + '=' + value);
         }
     }
     std::string text = writers.at(static_cast<std::size_t>(tool))(it);

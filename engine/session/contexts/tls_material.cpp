@@ -1,5 +1,6 @@
 #include "session/contexts/tls_material.h"
 
+#include "base/process/shell.h"
 #include "io/crypto/key_stores.h"
 #include "session/contexts/files.h"
 
@@ -38,12 +39,6 @@ base::Result<std::string> bytes_of(const StoreSource& source) {
     return bytes;
 }
 
-std::string shell_quoted(const std::string& text) {
-    std::string quoted = "'";
-    for (const char c : text) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
-}
-
 base::Error must_convert(const StoreSource& source, std::string_view type) {
     fs::path converted = fs::path(source.file).replace_extension(".p12");
     if (converted == source.file) converted.replace_extension(".converted.p12");
@@ -51,7 +46,7 @@ base::Error must_convert(const StoreSource& source, std::string_view type) {
         source, fmt::format("private keys in {} format are not supported", type),
         fmt::format("Convert it with `keytool -importkeystore -srckeystore {} -srcstoretype {} "
                     "-destkeystore {} -deststoretype PKCS12`, and use the new file.",
-                    shell_quoted(source.file), type, shell_quoted(converted.string())));
+                    base::shell_quoted(source.file), type, base::shell_quoted(converted.string())));
 }
 
 enum class StoreRole { certificates, key };

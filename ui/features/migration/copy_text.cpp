@@ -1,5 +1,6 @@
 #include "ui/features/migration/copy_text.h"
 
+#include "base/process/shell.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -18,8 +19,7 @@ struct CopyText {
 
 QString shellWord(std::string_view word) {
     static const QRegularExpression plain(QRegularExpression::anchoredPattern(u"[A-Za-z0-9_./:=-]+"_s));
-    QString text = qt(word);
-    return plain.match(text).hasMatch() ? text : u"'%1'"_s.arg(text.replace(u'\'', "'\\''"_L1));
+    return plain.match(qt(word)).hasMatch() ? qt(word) : qt(base::shell_quoted(word));
 }
 
 QString clusterArgument(const api::ClusterRef& cluster) {

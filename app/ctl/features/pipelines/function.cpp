@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account_folder.h"
+#include "base/process/shell.h"
 
 #include <fmt/format.h>
 
@@ -15,10 +16,8 @@ namespace {
 /// The account runs elsewhere, so relative paths need the user's current folder.
 std::string command_in_current_folder(const std::string& command) {
     std::error_code error;
-    std::string quoted;
-    for (const char c : std::filesystem::current_path(error).string())
-        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return fmt::format("cd '{}' || exit; {}", quoted, command);
+    return fmt::format("cd {} || exit; {}", base::shell_quoted(std::filesystem::current_path(error).string()),
+                       command);
 }
 
 int function_add(const Invocation& call) {
