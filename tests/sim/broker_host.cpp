@@ -178,6 +178,7 @@ void BrokerHost::remove_replica(Key key) {
     }
     coordinators_->role_changed(key);
     disk_.erase(key);
+    if (!image().topic(key.first)) cluster_.deleted_topics.insert(key.first);
 }
 
 void BrokerHost::lead(const Key& key, Partition& partition, const replica::Assignment& next) {

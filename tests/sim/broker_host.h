@@ -45,6 +45,7 @@ struct Cluster {
         bodies.push_back(std::move(body));
         return static_cast<std::uint32_t>(bodies.size() - 1);
     }
+    std::set<base::TopicId> deleted_topics; ///< Those of which a broker has deleted a replica.
     // Callbacks for the invariant checks.
     /// Called once per committed record, in log order.
     std::function<void(const std::string& topic, std::int32_t partition, const Record&)> on_record;

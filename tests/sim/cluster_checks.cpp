@@ -66,6 +66,8 @@ void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, O
 }
 
 void ClusterChecks::check_copies(const BrokerHost& broker, const Key& key, Offset offset) {
+    // An isolated leader may commit after its followers have learned of the topic's deletion.
+    if (cluster_.deleted_topics.contains(key.first)) return;
     // A copy that a follower later lost still counts, because the leader cannot know about the loss. The
     // fault injector never loses more copies than min.insync.replicas tolerates.
     const Record* record = at(broker, key, offset);
