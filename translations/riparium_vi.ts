@@ -21090,6 +21090,98 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::ScenarioText</name>
     <message>
+        <source>The producer does not wait for the replicas, so a record is lost if its leader fails. Set acks=all, with min.insync.replicas=2 on the topic.</source>
+        <translation>Producer không chờ các bản sao, nên bản ghi sẽ mất nếu leader của nó gặp sự cố. Hãy đặt acks=all, cùng với min.insync.replicas=2 trên topic.</translation>
+    </message>
+    <message>
+        <source>The application cannot get past a record that it cannot read. Catch the error for each record, and skip the record or send it to a dead letter topic. In Kafka Streams, set deserialization.exception.handler.</source>
+        <translation>Ứng dụng không vượt qua được một bản ghi mà nó không đọc được. Hãy bắt lỗi cho từng bản ghi, rồi bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic. Trong Kafka Streams, hãy đặt deserialization.exception.handler.</translation>
+    </message>
+    <message>
+        <source>No command was given.</source>
+        <translation>Chưa có lệnh nào được cung cấp.</translation>
+    </message>
+    <message>
+        <source>It may be unable to start while a broker is down. List a broker of each AZ in bootstrap.servers, and retry after a timeout.</source>
+        <translation>Có thể ứng dụng không khởi động được khi một broker ngừng hoạt động. Hãy ghi một broker của mỗi AZ vào bootstrap.servers, và thử lại khi hết thời gian chờ.</translation>
+    </message>
+    <message>
+        <source>It probably treats a temporary error as fatal. Retry after timeouts and failed commits, and keep delivery.timeout.ms at 120000 or more.</source>
+        <translation>Có lẽ ứng dụng coi một lỗi tạm thời là lỗi nghiêm trọng. Hãy thử lại khi hết thời gian chờ hoặc commit thất bại, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
+    </message>
+    <message>
+        <source>It is connected to no live broker, so it probably knows only the failed one. List a broker of each AZ in bootstrap.servers.</source>
+        <translation>Ứng dụng không kết nối với broker nào đang chạy, nên có lẽ nó chỉ biết broker đã hỏng. Hãy ghi một broker của mỗi AZ vào bootstrap.servers.</translation>
+    </message>
+    <message>
+        <source>It probably still waits for a failed broker or a former member of its group. Lower request.timeout.ms (socket.timeout.ms in librdkafka), metadata.max.age.ms and session.timeout.ms.</source>
+        <translation>Có lẽ ứng dụng vẫn chờ một broker đã hỏng hoặc một thành viên cũ của nhóm. Hãy giảm request.timeout.ms (socket.timeout.ms trong librdkafka), metadata.max.age.ms và session.timeout.ms.</translation>
+    </message>
+    <message>
+        <source>No consumer group was running at the end.</source>
+        <translation>Không có consumer group nào chạy lúc kết thúc.</translation>
+    </message>
+    <message>
+        <source>The consumer has stopped, is too slow, or does not commit. Keep polling after an error, and commit the last offsets too, by hand or with enable.auto.commit. If it is slower than the load, lower --rate.</source>
+        <translation>Consumer đã dừng, quá chậm hoặc không commit. Hãy tiếp tục poll sau khi gặp lỗi, và commit cả các offset cuối, thủ công hoặc bằng enable.auto.commit. Nếu nó chậm hơn tải, hãy giảm --rate.</translation>
+    </message>
+    <message>
+        <source>The consumer may be stuck at the bad record. Skip such a record, or send it to a dead letter topic. Commit its offset too. If the consumer is slower than the load, lower --rate.</source>
+        <translation>Consumer có thể bị kẹt ở bản ghi lỗi. Hãy bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic, và commit cả offset của nó. Nếu consumer chậm hơn tải, hãy giảm --rate.</translation>
+    </message>
+    <message>
+        <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false.</source>
+        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false.</translation>
+    </message>
+    <message>
+        <source>The application has not caught up. Fix its lag first.</source>
+        <translation>Ứng dụng chưa bắt kịp. Hãy xử lý lag của nó trước.</translation>
+    </message>
+    <message>
+        <source>It probably ignores failed sends, or ends with unsent records. Commit only after flush() has reported no error, and keep delivery.timeout.ms at 120000 or more.</source>
+        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại, hoặc kết thúc khi còn bản ghi chưa gửi. Chỉ commit sau khi flush() không báo lỗi, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
+    </message>
+    <message>
+        <source>It probably commits offsets before their outputs are acknowledged. Set enable.auto.commit=false, and commit after flush() has reported no error.</source>
+        <translation>Có lẽ ứng dụng commit offset trước khi đầu ra được xác nhận. Hãy đặt enable.auto.commit=false, và commit sau khi flush() không báo lỗi.</translation>
+    </message>
+    <message>
+        <source>It probably ignores failed sends. Check the result of each send before you commit, and keep delivery.timeout.ms at 120000 or more. If it drops records on purpose, pass --where.</source>
+        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại. Hãy kiểm tra kết quả của từng lần gửi trước khi commit, và giữ delivery.timeout.ms từ 120000 trở lên. Nếu nó cố ý bỏ bản ghi, hãy dùng --where.</translation>
+    </message>
+    <message>
+        <source>The records were not compared.</source>
+        <translation>Các bản ghi chưa được so sánh.</translation>
+    </message>
+    <message>
+        <source>It needs --input-topic and --output-topic.</source>
+        <translation>Cần có --input-topic và --output-topic.</translation>
+    </message>
+    <message>
+        <source>The producer sent records again that were already written. Set enable.idempotence=true, and leave retries to the client.</source>
+        <translation>Producer đã gửi lại những bản ghi đã được ghi. Hãy đặt enable.idempotence=true, và để client tự thử lại.</translation>
+    </message>
+    <message>
+        <source>Records were processed again. Write outputs and offsets in one transaction, with transactional.id, or with processing.guarantee=exactly_once_v2 in Kafka Streams.</source>
+        <translation>Các bản ghi đã được xử lý lại. Hãy ghi đầu ra và offset trong cùng một giao dịch, bằng transactional.id, hoặc bằng processing.guarantee=exactly_once_v2 trong Kafka Streams.</translation>
+    </message>
+    <message>
+        <source>A retry overtook later records, or records were processed in parallel. Set enable.idempotence=true, and process each key in sequence.</source>
+        <translation>Một lần thử lại đã làm đảo thứ tự, hoặc các bản ghi được xử lý song song. Hãy đặt enable.idempotence=true, và xử lý tuần tự từng khóa.</translation>
+    </message>
+    <message>
+        <source>Members keep leaving and joining. Keep one consumer open across errors, and raise max.poll.interval.ms or lower max.poll.records.</source>
+        <translation>Các thành viên liên tục rời rồi vào lại nhóm. Hãy giữ nguyên một consumer khi gặp lỗi, và tăng max.poll.interval.ms hoặc giảm max.poll.records.</translation>
+    </message>
+    <message>
+        <source>Only fetches were seen, which a client library continues even if the application hangs. Commit offsets, name the output topic, or add --check.</source>
+        <translation>Chỉ thấy các yêu cầu fetch, mà thư viện client vẫn gửi ngay cả khi ứng dụng bị treo. Hãy commit offset, chỉ định topic đầu ra, hoặc thêm --check.</translation>
+    </message>
+    <message>
+        <source>Inputs and outputs were not compared, so the application may still drop or repeat records. Name both topics, or add --check.</source>
+        <translation>Đầu vào và đầu ra chưa được so sánh, nên ứng dụng vẫn có thể làm mất hoặc lặp bản ghi. Hãy chỉ định cả hai topic, hoặc thêm --check.</translation>
+    </message>
+    <message>
         <source>The brokers restart one after another, as in the maintenance of Amazon MSK.</source>
         <translation>Các broker lần lượt khởi động lại, như khi Amazon MSK bảo trì.</translation>
     </message>
@@ -21198,8 +21290,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Gỡ quota</translation>
     </message>
     <message>
-        <source>The application&apos;s SASL sessions expire, so it must log in again.</source>
-        <translation>Các phiên SASL của ứng dụng hết hạn, nên ứng dụng phải đăng nhập lại.</translation>
+        <source>The application&apos;s SASL sessions expire, so it must log in again. Its password or token stays valid.</source>
+        <translation>Các phiên SASL của ứng dụng hết hạn, nên ứng dụng phải đăng nhập lại. Mật khẩu hoặc token của nó vẫn còn hiệu lực.</translation>
     </message>
     <message>
         <source>Delay each login by 200 ms</source>
@@ -21320,6 +21412,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::ScenariosPage</name>
+    <message>
+        <source>The faults were saved as %1, which is now the selected scenario.</source>
+        <translation>Các sự cố đã được lưu vào %1, và kịch bản này đang được chọn.</translation>
+    </message>
     <message>
         <source>Save faults as scenario…</source>
         <translation>Lưu sự cố thành kịch bản…</translation>

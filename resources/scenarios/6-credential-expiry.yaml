@@ -1,6 +1,6 @@
 version: 1
 name: credential-expiry
-description: The application's SASL sessions expire, so it must log in again.
+description: The application's SASL sessions expire, so it must log in again. Its password or token stays valid.
 needs: [login]
 preset: ha
 broker_config:

@@ -96,9 +96,12 @@ class Checks(ScenarioCase):
         name = self.file([{'run': 'group list', 'until': '$[0]'}, *MISBEHAVE], checks={'lag': '1s'})
         self.assertEqual(list(self.run_scenario(name, *TOPICS[:2], '--topic', 'invoices:1', '--', *APP, 'assign', code=1)), ['lag'])
 
-    def test_a_restart_waits_for_the_programs_of_a_shell_and_a_partial_pass_says_so(self):
+    def test_a_restart_waits_for_the_programs_of_a_shell(self):
         command = "(trap 'sleep 1; touch closed; exit' TERM; sleep 600 & wait) & kcat -qb $KAFKA_BOOTSTRAP_SERVERS -Ct orders; true"
-        self.run_scenario(self.file([{'app': 'restart'}, {'shell': 'test -f closed'}]), *TOPICS[:2], '--', 'sh', '-c', command, code=0)
+        self.run_scenario(self.file([{'app': 'restart'}, {'shell': 'test -f closed'}]), *TOPICS[:2], '--check', 'true', '--', 'sh', '-c', command, code=0)
+
+    def test_a_pass_without_the_output_topic_says_what_it_did_not_check(self):
+        self.run_scenario(self.file([{'wait': '1s'}]), *TOPICS[:2], '--topic', 'invoices:1', '--', *APP, 'correct', code=0)
         self.assertIn('not compared', self.last['verdict']['reason'])
 
     def test_a_flood_of_output_ends_the_application_and_is_escaped(self):
@@ -123,6 +126,10 @@ class InvalidRuns(ScenarioCase):
                              ({'run': 'status', 'until': '$.health == "offline"', 'timeout': '1s'}, 'Timed out')):
             self.run_scenario(self.file([step, {'wait': '1s'}, {'run': 'heal'}]), code=2)
             self.expect_reason(reason)
+
+    def test_a_consumer_that_neither_commits_nor_writes(self):
+        self.run_scenario(self.file([{'wait': '1s'}]), *TOPICS[:2], '--', 'sh', '-c', 'kcat -qb $KAFKA_BOOTSTRAP_SERVERS -Ct orders', code=2)
+        self.expect_reason('Only fetches')
 
     def test_a_declared_guarantee_that_cannot_be_checked(self):
         self.run_scenario(self.file(MISBEHAVE, checks={'delivery': 'exactly-once'}), code=2)
@@ -157,6 +164,36 @@ class RunningCluster(ScenarioCase):
         ripariumctl('quota', 'unset', '--user', 'other', 'producer_byte_rate', '-d', self.data)
         until_equal(lambda: self.listing('quota', 'list'), quotas)
         self.assertIn('interrupted', (self.folder / 'scenario-report/report.html').read_text())
+
+    def test_the_next_start_restores_the_quotas_of_a_run_whose_cluster_stopped(self):
+        self.data = str(self.folder / 'kept')
+        with Server('--preset', 'single', '--data-dir', self.data) as server:
+            server.ctl('topic', 'create', 'orders')
+            server.ctl('quota', 'set', '--user', '', 'producer_byte_rate=500000')
+            quotas = until(lambda: self.listing('quota', 'list'), 'the quota is set')
+            steps = [{'run': 'quota set --user "" producer_byte_rate=900000 consumer_byte_rate=1'}, {'shell': 'ripariumctl stop'}]
+            self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=2)
+        with Server('--data-dir', self.data):
+            until_equal(lambda: self.listing('quota', 'list'), quotas)
+            until(lambda: not os.path.exists(f'{self.data}/replaced-quotas.json'), 'later starts leave the quotas alone')
+
+    def test_a_producer_that_was_already_running_must_still_write_at_the_end(self):
+        ripariumctl('load-generator', 'produce', 'invoices', '--name', 'mine', '-d', self.data)
+        name = self.file([{'run': 'load-generator stop mine'}], checks={'lag': '1s'})
+        self.assertEqual(list(self.run_scenario(name, '--data-dir', self.data, *TOPICS[2:], code=1)), ['progress'])
+
+    def test_faults_aim_at_a_partition_in_use_and_another_writer_makes_the_run_invalid(self):
+        used = max(self.listing('topic', 'describe', 'invoices')[0]['partition_details'], key=lambda partition: partition['leader'])
+        command = f'while sleep 0.2; do echo 1 | kcat -b $KAFKA_BOOTSTRAP_SERVERS -Pt invoices -p {used["partition"]}; done'
+        self.run_scenario(self.file([{'shell': 'test $BROKER = 3'}]), '--data-dir', self.data, *TOPICS[2:], '--', 'sh', '-c', command, code=0)
+        ripariumctl('load-generator', 'produce', 'invoices', '--name', 'other', '-d', self.data)
+        until(lambda: 'other' in str(self.listing('clients')), 'it is connected')
+        command = command.replace('kcat', 'kcat -X client.id=second')
+        self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, *TOPICS[2:], '--', 'sh', '-c', command, code=2)
+        self.assertIn('other also writes', self.last['verdict']['reason'])
+
+    def test_a_scenario_that_starts_from_a_dump_runs_on_the_same_cluster(self):
+        self.run_scenario(self.file([{'wait': '1s'}], **self.listing('dump'), load=[{'produce': 'orders'}]), '--data-dir', self.data, code=0)
 
     def test_another_client_does_not_stand_for_the_application(self):
         with subprocess.Popen(['kcat', '-qb', self.listing('status')['cluster']['bootstrap'], '-Ct', 'orders'], stdout=subprocess.DEVNULL) as other:

@@ -64,11 +64,16 @@ bool ClusterObserver::is_application(const std::string& client_id) const {
 }
 
 void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
+    if (traffic.records_rate > 0 && traffic.produced && traffic.topic == topics_.output &&
+        std::ranges::count(topics_.other_clients, traffic.client_id) > 0)
+        evidence_.other_writer = traffic.client_id;
     if (traffic.records_rate <= 0 || !is_application(traffic.client_id)) return;
     const bool reads = !traffic.produced && (topics_.input.empty() || traffic.topic == topics_.input);
     if (topics_.output.empty() ? reads || topics_.input.empty()
-                               : traffic.produced && traffic.topic == topics_.output)
+                               : traffic.produced && traffic.topic == topics_.output) {
         is_working_ = true;
+        evidence_.only_fetched &= !traffic.produced;
+    }
     if (reads || main_traffic_.client_id.empty()) main_traffic_ = traffic;
     if (traffic.produced && traffic.acks != -1) evidence_.weak_acks[traffic.topic] = traffic.acks;
     if (!reads) return;

@@ -1,13 +1,14 @@
 #include "app/ctl/scenarios/scenario_run.h"
 
+#include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
-#include "api/commands/quota_commands.h"
 #include "api/commands/session_commands.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/scenarios/cluster_observer.h"
 #include "app/ctl/scenarios/report.h"
 #include "app/ctl/scenarios/step_runner.h"
 #include "base/text.h"
+#include "session/local/faults/replaced_quotas.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -36,7 +37,7 @@ std::int64_t offset_sum(const PartitionOffsets& offsets) {
     return sum;
 }
 
-using QuotaValues = std::map<std::pair<api::ClientQuotaEntity, std::string>, std::optional<double>>;
+using local::QuotaValues;
 
 base::Result<QuotaValues> read_quota_values(BlockingSession& session) {
     const auto response = session.request<api::QuotasResponse>(api::DescribeQuotas{});
@@ -53,8 +54,8 @@ public:
                 Application* application)
         : call_(call), scenario_(scenario), topics_(scenario.topics), session_(session),
           application_(application), observer_(session, topics_, evidence_, result_),
-          reader_(std::getenv(data_dir_variable), topics_),
-          steps_(std::getenv(data_dir_variable), scenario.file.parent_path(), [this] { return goes_on(); }) {
+          reader_(data_dir_, topics_),
+          steps_(data_dir_, scenario.file.parent_path(), [this] { return goes_on(); }) {
         result_.name = scenario.name;
         result_.description = scenario.description;
         evidence_.has_command = application != nullptr;
@@ -69,6 +70,8 @@ private:
     std::string unmet_need() const;
     base::Result<> start_load();
     void end_load(bool only_producers);
+    const std::string& main_topic() const { return topics_.output.empty() ? topics_.input : topics_.output; }
+    bool has_committed(const PartitionOffsets& input);
     base::Result<> warm_up();
     base::Result<> start_audit(std::int64_t earlier_surplus, base::Duration limit);
     void define_variables();
@@ -81,6 +84,7 @@ private:
     base::Result<> audit_delivery();
     void judge(bool is_complete);
 
+    const std::string data_dir_ = std::getenv(data_dir_variable);
     const Invocation& call_;
     const Scenario& scenario_;
     const ApplicationTopics& topics_;
@@ -92,7 +96,9 @@ private:
     TopicReader reader_;
     StepRunner steps_;
     std::set<api::LoadGeneratorKey> own_load_;
-    QuotaValues replaced_quotas_; ///< The former values of those that a step has changed.
+    QuotaValues replaced_quotas_ = local::load_replaced_quotas(data_dir_);
+    PartitionOffsets ends_before_; ///< Those of main_topic() before the application started.
+    std::optional<double> working_since_;
     /// The inputs from `input_start_` to `input_end_` must appear after `output_start_`.
     PartitionOffsets input_start_, input_end_, output_start_;
     std::size_t printed_samples_ = 0;
@@ -118,11 +124,15 @@ std::string ScenarioRun::unmet_need() const {
         return "This scenario needs the application's output topic (--output-topic).";
     if (needs(command) && !application_) return "This scenario needs the application's command.";
     if (needs(azs) && session_.rows().azs.size() < 3) return "This scenario needs a cluster with three AZs.";
-    if (call_.has("--data-dir"))
-        for (const auto& setting : scenario_.broker_config)
-            if (std::ranges::count(session_.rows().cluster.layout.broker_config, setting) == 0)
-                return fmt::format("This scenario needs a cluster with {}={}.", setting.first,
-                                   setting.second);
+    if (!call_.has("--data-dir") || scenario_.broker_config.empty()) return {};
+    auto actual = session_.rows().cluster.layout.broker_config;
+    const auto described =
+        session_.request<api::ConfigResponse>(api::DescribeConfig{{api::ConfigResource::all_brokers, {}}});
+    if (!described) return described.error().detail;
+    for (const api::ConfigEntry& entry : described->entries)
+        if (entry.value) actual[entry.name] = *entry.value;
+    for (const auto& [key, value] : scenario_.broker_config)
+        if (actual[key] != value) return fmt::format("This scenario needs a cluster with {}={}.", key, value);
     return {};
 }
 
@@ -161,6 +171,15 @@ void ScenarioRun::end_load(bool only_producers) {
         for (const auto key : ending) (void)session_.request(api::ControlLoadGenerator{key.id, forget});
 }
 
+/// A consumer that assigns its own partitions reveals its group only with its first commit. Without one
+/// within the default auto.commit.interval.ms, it is taken to have no group.
+bool ScenarioRun::has_committed(const PartitionOffsets& input) {
+    constexpr double first_commit_seconds = 7;
+    if (!working_since_) working_since_ = observer_.seconds();
+    if (observer_.consumed_topics().contains(topics_.input)) return observer_.lag(topics_.input, input) == 0;
+    return offset_sum(input) == 0 || observer_.seconds() > *working_since_ + first_commit_seconds;
+}
+
 /// Earlier records are not checked, because the application may start at the end of its input. It must first
 /// get past those of earlier runs, which can have the same IDs.
 base::Result<> ScenarioRun::warm_up() {
@@ -171,6 +190,7 @@ base::Result<> ScenarioRun::warm_up() {
     if (!backlog) return backlog.error();
     const bool has_old_traffic =
         observer_.poll(true) && observer_.is_working() && application_ && !application_->is_running();
+    ends_before_ = observer_.ends_of(main_topic());
     const std::int64_t earlier_surplus = offset_sum(observer_.ends_of(topics_.output)) - offset_sum(*backlog);
     if (const auto started = application_ ? application_->start() : base::Result<>(); !started)
         return started;
@@ -179,7 +199,7 @@ base::Result<> ScenarioRun::warm_up() {
         static_cast<std::int64_t>(*milliseconds(call_.value("--start-timeout").value_or("1min"))));
     if (!steps_.wait_until(limit, [&] {
             return (has_old_traffic ? observer_.has_worked_since(0) : observer_.is_working()) &&
-                   observer_.lag(topics_.input, *backlog) == 0;
+                   has_committed(*backlog);
         })) {
         const std::string output = application_ ? last_lines(application_->output()) : "";
         if (!evidence_.unexpected_end.empty())
@@ -221,7 +241,7 @@ base::Result<> ScenarioRun::start_audit(std::int64_t earlier_surplus, base::Dura
     input_start_ = *input;
     reader_.disconnect();
     steps_.wait_until(limit, [&] {
-        return topics_.output.empty() || observer_.lag(topics_.input, input_start_) == 0 ||
+        return topics_.output.empty() || has_committed(input_start_) ||
                offset_sum(observer_.ends_of(topics_.output)) - earlier_surplus >= offset_sum(input_start_);
     });
     return {};
@@ -233,12 +253,15 @@ void ScenarioRun::define_variables() {
     steps_.define("CLIENT_ID", observer_.main_traffic().client_id);
     // A fault must hit a broker that the application depends on. $AZ1 is that broker's AZ.
     const auto& brokers = session_.rows().brokers;
-    std::set<std::int32_t> leaders;
+    PartitionOffsets ends = topics_.output.empty() ? input_start_ : output_start_;
+    std::set<std::pair<bool, std::int32_t>> leaders; // Those of idle partitions come last.
     for (const auto& [key, partition] : session_.rows().partitions)
-        if (key.topic == (topics_.output.empty() ? topics_.input : topics_.output) &&
-            brokers.contains({partition.leader}))
-            leaders.insert(partition.leader);
-    const api::BrokerRow& broker = leaders.empty() ? brokers.begin()->second : brokers.at({*leaders.begin()});
+        if (key.topic == main_topic() && brokers.contains({partition.leader}))
+            leaders.emplace(std::max(ends[key.partition], partition.high_watermark) <=
+                                ends_before_[key.partition],
+                            partition.leader);
+    const api::BrokerRow& broker =
+        leaders.empty() ? brokers.begin()->second : brokers.at({leaders.begin()->second});
     steps_.define("BROKER", std::to_string(broker.id));
     const auto share = static_cast<std::int64_t>(observer_.main_traffic().bytes_rate) / std::ssize(brokers);
     steps_.define("LOW_RATE", std::to_string(std::clamp<std::int64_t>(share / 5, 10, 2000)));
@@ -318,6 +341,8 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
     for (const auto& [key, value] : *after) before->try_emplace(key);
     for (const auto& [key, value] : *before)
         if ((*after)[key] != value) replaced_quotas_.try_emplace(key, value);
+    if (const auto saved = local::save_replaced_quotas(data_dir_, replaced_quotas_); !saved)
+        return saved.error();
     return done;
 }
 
@@ -366,6 +391,7 @@ base::Result<> ScenarioRun::heal() {
         if (const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, value}}});
             !restored)
             return restored.error();
+    if (const auto saved = local::save_replaced_quotas(data_dir_, {}); !saved) return saved;
     if (!lifted) return lifted.error();
     return {};
 }
@@ -380,11 +406,13 @@ base::Result<> ScenarioRun::wait_for_recovery() {
     if (application_ && evidence_.unexpected_end.empty()) {
         if (const auto started = application_->start(); !started)
             return started; // A step may have killed it.
-        // Without a group there is no lag, so only its traffic shows that it has recovered.
-        if (observer_.consumed_topics().empty() && scenario_.checks.lag) {
-            ScenarioStep await{.name = "Recovery", .action = AppAction::await, .time = *scenario_.checks.lag};
-            if (const auto works = control_application(await); !works) return works.error();
-        }
+    }
+    // Without a group there is no lag, so only its traffic shows that it has recovered.
+    if (observer_.consumed_topics().empty() && scenario_.checks.lag && evidence_.unexpected_end.empty()) {
+        ScenarioStep await{.name = "Recovery", .action = AppAction::await, .time = *scenario_.checks.lag};
+        if (const auto works = control_application(await); !works) return works.error();
+        evidence_.only_fetched = topics_.output.empty(); // Earlier writes do not show that it still works.
+        if (topics_.input.empty()) steps_.wait_until(10s, [this] { return !evidence_.only_fetched; });
     }
     end_load(true);
     const double start = observer_.seconds();
@@ -496,6 +524,8 @@ ScenarioResult ScenarioRun::run() {
         if (done) done = wait_for_recovery();
         if (done) done = audit_delivery();
         judge(done.has_value());
+        if (const std::string why = missing_evidence(scenario_, evidence_); done && !why.empty())
+            done = invalid_run(why);
     }
     if (!observer_.poll()) done = invalid_run("The cluster has stopped.");
     if (is_interrupted()) done = invalid_run("The run was interrupted.");

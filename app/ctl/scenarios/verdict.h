@@ -17,6 +17,8 @@ struct ScenarioEvidence {
     std::string bad_record; ///< What the last `bad-record` step reported.
 
     std::string unexpected_end, last_output;
+    bool only_fetched = true; ///< Whether no write counted as work of the application.
+    std::string other_writer; ///< The ID of another client that wrote to the output topic.
     bool was_awaited = false;
     std::string stalled_step; ///< The `app: await` step that timed out.
     bool is_connected = true; ///< Whether the application had a connection at that time.
@@ -70,6 +72,8 @@ struct ScenarioResult {
 
 /// Evaluates the checks that the scenario has turned on, except its commands.
 std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const ScenarioEvidence& evidence);
+/// Says why the checks could not tell a working application from a hung one. Empty if they could.
+std::string missing_evidence(const Scenario& scenario, const ScenarioEvidence& evidence);
 /// Says what the checks could not see. Empty if they followed each record.
 std::string limits_of_pass(const Scenario& scenario, const ScenarioEvidence& evidence);
 

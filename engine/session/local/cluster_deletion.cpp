@@ -9,6 +9,7 @@
 #include "session/local/event_history_file.h"
 #include "session/local/extension.h"
 #include "session/local/faults/loss_list.h"
+#include "session/local/faults/replaced_quotas.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/remote_store_factory.h"
@@ -82,7 +83,7 @@ bool belongs_to_cluster(const fs::path& entry) {
     for (const std::string_view known :
          {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
           remote_folder_marker, remote_generations_file, monitoring::store_name, monitoring::settings_name,
-          "audit.jsonl"})
+          replaced_quotas_file, "audit.jsonl"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

@@ -83,7 +83,7 @@ void ScenarioCard::addCheck(const QJsonObject& check) {
     const Row row = addRow(*checks_, title);
     noChecks_->hide();
     showState(*row.state, state);
-    if (state != "failed"_L1) return setOptionalText(row.detail, check[u"detail"].toString());
+    if (state != "failed"_L1) return setOptionalText(row.detail, scenarioText(check[u"detail"].toString()));
     auto* frame = new QFrame(this);
     frame->setProperty("banner", u"bad"_s);
     failures_->addWidget(frame);
@@ -92,7 +92,7 @@ void ScenarioCard::addCheck(const QJsonObject& check) {
     addResultText(*column, check[u"detail"].toString(), style::Text::body);
     if (const QString advice = check[u"advice"].toString(); !advice.isEmpty()) {
         addResultText(*column, tr("Likely cause"), style::Text::strong);
-        addResultText(*column, advice, style::Text::body);
+        addResultText(*column, scenarioText(advice), style::Text::body);
     }
     if (check[u"record"].toString().isEmpty()) return;
     auto* record = new QPlainTextEdit(check[u"record"].toString(), frame); // A label cannot wrap JSON.

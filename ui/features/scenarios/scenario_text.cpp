@@ -6,7 +6,7 @@ namespace ui {
 
 namespace {
 
-// The texts of resources/scenarios and app/ctl/scenarios, for lupdate.
+// The texts of resources/scenarios and app/ctl/scenarios, for lupdate. It reads those of verdict.cpp there.
 [[maybe_unused]] constexpr const char* scenario_texts[] = {
     QT_TRANSLATE_NOOP("ui::ScenarioText",
                       "The brokers restart one after another, as in the maintenance of Amazon MSK."),
@@ -39,7 +39,8 @@ namespace {
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Limit the application to a fraction of its rate"),
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Wait until it is throttled"),
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Remove the quota"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "The application's SASL sessions expire, so it must log in again."),
+    QT_TRANSLATE_NOOP("ui::ScenarioText", "The application's SASL sessions expire, so it must log in again. "
+                                          "Its password or token stays valid."),
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Delay each login by 200 ms"),
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Let each session expire twice"),
     QT_TRANSLATE_NOOP("ui::ScenarioText",
@@ -57,15 +58,6 @@ namespace {
     QT_TRANSLATE_NOOP("ui::ScenarioText", "Write a record with an unknown schema ID"),
     QT_TRANSLATE_NOOP("ui::ScenarioText",
                       "Each of the others that applies to the application, in this order."),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "The application stays alive"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "The application keeps working"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "The lag returns to zero"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "No acknowledged record is lost"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "Each input appears at least once"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "Each input appears exactly once"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "Each output appears only once"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "The records of each key stay in order"),
-    QT_TRANSLATE_NOOP("ui::ScenarioText", "There is no rebalance storm"),
     QT_TRANSLATE_NOOP("ui::ScenarioText",
                       "This scenario needs the application's input topic (--input-topic)."),
     QT_TRANSLATE_NOOP("ui::ScenarioText",

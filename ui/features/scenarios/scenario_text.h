@@ -5,7 +5,7 @@
 
 namespace ui {
 
-/// Translates a description, a step's name or a check's title. Any other text is returned as it is.
+/// Translates a description, a step's name or a check's title or advice. Any other text is returned as it is.
 QString scenarioText(const QString& english);
 
 } // namespace ui

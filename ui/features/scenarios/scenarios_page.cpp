@@ -223,6 +223,9 @@ void ScenariosPage::saveFaults() {
                            file, recordedScenario(QString::fromUtf8(dump), application(), steps).toUtf8());
                    if (!error.isEmpty()) return errors_->showMessage(Banner::Kind::bad, error);
                    choose(file);
+                   errors_->showMessage(Banner::Kind::info,
+                                        tr("The faults were saved as %1, which is now the selected scenario.")
+                                            .arg(QFileInfo(file).fileName()));
                });
     };
     promptSavePath(this, tr("Save faults as scenario"), u"faults.yaml"_s,
