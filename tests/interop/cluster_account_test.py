@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """`run --aws`, `serve --aws` and the iam section of cluster files, with real IAM clients."""
+import concurrent.futures
 import configparser
 import os
 import pathlib
@@ -7,10 +8,14 @@ import shutil
 import socket
 import sys
 import unittest
+from unittest import mock
 
+import aws
 import boto3
 import registries
+from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from botocore.exceptions import ClientError
+from raw_client import first_connection
 from server import CTL, Folder, Server, ripariumctl, run_cli
 from test_libraries import REAL_AWS, SUITES
 from waiting import until
@@ -103,6 +108,20 @@ class ClusterAccount(unittest.TestCase):
                 with self.assertRaisesRegex(ClientError, 'not authorized'):
                     client(server, 'kafka', before['billing']).list_clusters_v2()
             os.rename(server.ready['data_dir'], self.folder / 'moved.data')
+
+    def test_an_iam_client_waits_until_a_starting_cluster_has_its_account(self):
+        roles = ', '.join(f'{{name: role{number}, policies: []}}' for number in range(900))  # They slow the account's start.
+        self.file.write_text(f'name: shop\npreset: single\niam: {{roles: [{roles}]}}\n')
+        with Server(self.file) as server, mock.patch.dict(os.environ, {key.upper(): value for key, value in profiles(server)['root'].items()}):
+            token = MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0]
+
+        def first_login():
+            with first_connection(server.ready['listeners']['iam'], server.ready['ca']) as connection:
+                return connection.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode())
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            result = pool.submit(first_login)
+            with Server(self.file):
+                self.assertTrue(result.result())
 
     def test_a_start_without_the_account_refuses_the_section(self):
         """`aws serve` starts its clusters from their documents, as the window does."""

@@ -91,13 +91,6 @@ class Container(ContainerCase):
         with self.container(**variables, KAFKA_OPTS=f'-Djava.security.auth.login.config={self.volume}/jaas -Dother=1'):
             self.assertEqual([outcome('ann', 'new;}'), outcome('ann', 'a'), outcome('bob', 'b')], [None, '_AUTHENTICATION', '_AUTHENTICATION'])
 
-    def test_declared_access_is_applied_before_a_port_is_published(self):
-        file = self.volume / 'shop.yaml'
-        file.write_text('name: shop\npreset: single\nusers: [{name: ann, password_env: SHOP_PASSWORD}]\n')
-        with self.container(KAFKA_LOG_DIRS=str(self.volume / 'other')):  # It holds the port, so the second one never publishes it.
-            log = self.failure(str(file), SHOP_PASSWORD='new', KAFKA_ADVERTISED_LISTENERS=f'SASL_PLAINTEXT://{CONTAINER}:9092')
-        self.assertRegex(log, r'(?s)resources created or updated from.*ripariumctl: .*9092')
-
     def test_a_restart_applies_a_new_password_and_names_undeclared_users_and_acls(self):
         file, listener = self.volume / 'shop.yaml', {'KAFKA_ADVERTISED_LISTENERS': f'SASL_PLAINTEXT://{CONTAINER}:9092'}
         kept = 'name: shop\npreset: single\ntopics: [{name: orders}]\nusers:\n- {name: ann, password_env: SHOP_PASSWORD}\n'

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Cluster files: their errors and schema, and serve, run, apply, dump, compare and clone."""
+import concurrent.futures
 import copy
 import json
 import os
@@ -7,6 +8,7 @@ import pathlib
 import subprocess
 import unittest
 
+from raw_client import first_connection
 from server import CTL, ROOT, Folder, Server, temporary_state_dir, run_cli
 
 os.environ.update(XDG_CONFIG_HOME=temporary_state_dir(), CHECKOUT_PASSWORD='hunter2-secret')
@@ -191,6 +193,32 @@ class Starting(DocumentTest):
                     (data / 'aws' / other).mkdir(parents=True)
             self.ctl('cluster', 'delete', data, '--yes')
             self.assertEqual([path.name for path in data.glob('*')], ['aws'] if other else [], name)
+
+    def test_a_client_that_connects_during_a_start_meets_the_declared_passwords_and_topics(self):
+        self.write('seed.jsonl', '1\n' * 20_000)
+        text = 'name: shop\npreset: ha\nlisteners: {scram: true}\nbroker_config: {sasl.enabled.mechanisms: "PLAIN,SCRAM-SHA-512"}\n'
+        text += 'users: [{name: ann, password_env: CHECKOUT_PASSWORD}]\n'
+        file = str(self.folder / self.write('shop.yaml', text))
+        with Server(file, environment=os.environ | {'CHECKOUT_PASSWORD': 'former'}) as server:
+            self.write('shop.yaml', text + 'topics: [{name: orders, seed: seed.jsonl}]\n')
+
+        def first_login(address, password):
+            with first_connection(address, server.ready['ca']) as connection:
+                return connection.log_in_plain('ann', password) and ('orders' if b'orders' in connection.metadata() else 'no topic')
+        with concurrent.futures.ThreadPoolExecutor(6) as pool:
+            logins = [pool.submit(first_login, address, password) for password in ('former', 'hunter2-secret')
+                      for address in server.ready['listeners']['scram'].split(',')]
+            with Server(file):
+                self.assertEqual([login.result() for login in logins], 3 * [False] + 3 * ['orders'])
+
+    def test_run_applies_the_acls_before_it_serves_a_client(self):
+        self.write('seed.jsonl', '1\n' * 100_000)
+        self.write('a.json', {'name': 'a', 'preset': 'single', 'topics': [{'name': 'a', 'seed': 'seed.jsonl'}],
+                              'acls': [{'principal': 'User:admin', 'cluster': True, 'operations': ['all']}]})
+        address = self.ctl('run', '--preset', 'single', '--', 'printenv', 'KAFKA_BOOTSTRAP_SERVERS').stdout.strip()  # The next run gets it too.
+        with (subprocess.Popen([CTL, 'run', '--file', self.folder / 'a.json'], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL),
+              first_connection(address) as connection):
+            self.assertEqual(connection.response_fields('DescribeUserScramCredentials', 0, 'error_code'), [31])  # CLUSTER_AUTHORIZATION_FAILED
 
     def test_a_missing_password_fails_the_start(self):
         self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')

@@ -1,4 +1,5 @@
 """A raw socket client for requests that no library would send, and helpers for ripariumctl, polling and the audit log."""
+import contextlib
 import json
 import pathlib
 import socket
@@ -8,7 +9,7 @@ import struct
 import schema
 from bad_input_test import request
 from server import ripariumctl
-from waiting import until
+from waiting import attempts, until
 
 TIMEOUT = 60
 
@@ -34,6 +35,13 @@ def await_audit_entry(folder, **expected):
 
 def encode_string(text):
     return struct.pack('>h', len(text)) + text
+
+
+def first_connection(bootstrap, ca_file=None):
+    """Connects as soon as a starting broker listens."""
+    for _ in attempts('the broker listens'):
+        with contextlib.suppress(ConnectionRefusedError):
+            return RawConnection(bootstrap, ca_file)
 
 
 class RawConnection:

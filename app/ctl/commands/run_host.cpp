@@ -20,6 +20,16 @@ std::string failure_line(const std::string& message) {
     return base::json_text(boost::json::object{{"failure", message}});
 }
 
+/// The users and ACLs, which must be in effect before any client is served. Null if there are none.
+std::shared_ptr<const api::ClusterResources> access_rules_of(const api::ClusterResources& all) {
+    if (!all.users && !all.acls) return nullptr;
+    const auto access = std::make_shared<api::ClusterResources>();
+    access->users = all.users;
+    access->acls = all.acls;
+    access->locations = all.locations;
+    return access;
+}
+
 base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
     for (const api::ServiceStatus& service : runner.cluster().features.statuses())
         if (service.state && service.state != api::ServiceState::off &&
@@ -91,6 +101,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         options.data_dir = plan.folder;
         options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
+        options.resources = access_rules_of(plan.resources);
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)
             local::ApprovalStore().grant(local::reach_approval(plan.folder, reach)); // Checked by `run`.

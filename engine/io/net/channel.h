@@ -155,6 +155,9 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
 
     void accept();
     void on_accepted(const boost::system::error_code& error, boost::asio::ip::tcp::socket socket);
+    /// Keeps the socket unread, and passes it to on_accepted() again once NetworkRules::defers() is false.
+    void defer(boost::asio::ip::tcp::socket socket);
+    void poll_deferred();
     /// Applies network rules and connection limits. Reports a rejection to the handler.
     bool admit_connection(const Endpoint& remote, bool peer_is_in_cluster);
     /// Takes the socket if the security groups block its client, which then gets no response.
@@ -182,7 +185,8 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     std::vector<std::shared_ptr<Channel>> channels;
     ListenerCounters counters;
     CloseLog close_log;
-    Timer retry, sweeper, drop_check;
+    Timer retry, sweeper, drop_check, deferral;
+    std::vector<boost::asio::ip::tcp::socket> deferred;
     std::vector<std::weak_ptr<boost::asio::ip::tcp::socket>> blocked; ///< By the security groups.
     base::Duration retry_delay{};
     bool paused = false, closed = false, accepting = false;

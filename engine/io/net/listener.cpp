@@ -53,7 +53,8 @@ void discard_input(const std::shared_ptr<tcp::socket>& socket) {
 } // namespace
 
 Listener::State::State(Loop& l, ListenerConfig c, FrameHandler& h)
-    : loop(l), config(std::move(c)), handler(h), acceptor(l.context()), retry(l), sweeper(l), drop_check(l) {}
+    : loop(l), config(std::move(c)), handler(h), acceptor(l.context()), retry(l), sweeper(l), drop_check(l),
+      deferral(l) {}
 
 base::Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, ListenerConfig config,
                                                        FrameHandler& handler) {
@@ -145,6 +146,8 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
         config.links ? config.links->origin_of(endpoint_of(remote), endpoint_of(local)) : std::nullopt;
     const Az peer = origin.value_or(outside);
     const bool peer_is_in_cluster = origin.has_value();
+    if (!peer_is_in_cluster && config.rules && config.rules->defers(config.name))
+        return defer(std::move(socket));
     if (!peer_is_in_cluster && block_by_security_groups(socket, endpoint_of(local), endpoint_of(remote)))
         return;
     if (!admit_connection(endpoint_of(remote), peer_is_in_cluster)) return;
@@ -165,6 +168,19 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
     if (channels.size() == 1) schedule_sweep();
     handler.on_open(channel);
     channel->start();
+}
+
+void Listener::State::defer(tcp::socket socket) {
+    constexpr std::size_t max_deferred = 256; // Further clients are disconnected, and try again.
+    if (deferred.size() < max_deferred) deferred.push_back(std::move(socket));
+    if (deferred.size() == 1) poll_deferred();
+}
+
+void Listener::State::poll_deferred() {
+    deferral.set_after(std::chrono::milliseconds(5), [this] {
+        if (config.rules->defers(config.name) || paused) return poll_deferred();
+        for (tcp::socket& socket : std::exchange(deferred, {})) on_accepted({}, std::move(socket));
+    });
 }
 
 bool Listener::State::admit_connection(const Endpoint& remote, bool peer_is_in_cluster) {
@@ -274,6 +290,8 @@ void Listener::State::close(CloseKind kind) {
     retry.cancel();
     sweeper.cancel();
     drop_check.cancel();
+    deferral.cancel();
+    deferred.clear();
     release_blocked();
     const auto all = std::move(channels);
     channels.clear();

@@ -51,6 +51,14 @@ public:
 
     /// A client of a broker needs their permission too. admit() does not check them.
     SecurityGroups security_groups;
+    /// Set while a starting cluster may have outdated passwords, ACLs or topics. New clients wait until it is
+    /// cleared, as they do in Kafka until the authorizer is loaded. admit() does not check it.
+    std::atomic<bool> defers_clients{false};
+    /// The same for the IAM listeners, while the cluster lacks the identities of its AWS account.
+    std::atomic<bool> defers_iam_clients{false};
+    bool defers(std::string_view listener) const {
+        return defers_clients || (defers_iam_clients && listener.starts_with("SASL_IAM"));
+    }
 
 private:
     using Address = std::array<std::uint8_t, 16>; // IPv4 is stored as IPv4-mapped IPv6.

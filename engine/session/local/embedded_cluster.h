@@ -12,6 +12,10 @@
 #include <filesystem>
 #include <memory>
 
+namespace api {
+struct ClusterResources;
+}
+
 namespace local {
 
 /// When a cluster answers on localhost:9092 (decision 0074).
@@ -47,7 +51,10 @@ struct EmbeddedOptions {
     /// The ID of a new cluster. The start fails if the data folder has another.
     std::optional<base::Uuid> cluster_id{};
     /// Whether the caller applies the document's `iam` section. If not, that section fails the start.
+    /// If so, IAM clients wait for the first UseAccount after the start.
     bool applies_iam_section = false;
+    /// Applied at each start like those of a document, if there is no document. May be null.
+    std::shared_ptr<const api::ClusterResources> resources{};
 };
 
 class EmbeddedCluster final : public api::Session {

@@ -11,7 +11,6 @@
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/approval_scan.h"
-#include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 
 #include <fmt/format.h>
@@ -184,10 +183,7 @@ void ContainerMode::apply(api::ClusterLayout& layout) const {
 }
 
 base::Result<> ContainerMode::update_users(const api::ClusterLayout& layout, local::EmbeddedOptions options) {
-    // A start applies the file's passwords and ACLs only after its listeners have opened.
-    const auto document = local::load_cluster_document(options.document);
-    const bool declares_access = document && (document->resources.users || document->resources.acls);
-    if (removed_users_.empty() && config_.passwords.empty() && !declares_access) return {};
+    if (removed_users_.empty() && config_.passwords.empty()) return {};
     options.published.clear();
     ClusterRunner runner(layout, options);
     if (auto started = runner.execute(api::StartCluster{}); !started) return started;

@@ -80,6 +80,8 @@ void Server::handle(const AccessConfig& access, Operation operation, http::Reque
         return respond(error_response(ErrorCode::invalid_schema,
                                       fmt::format("Invalid schema: it is larger than the limit of {} bytes.",
                                                   serde::max_schema_bytes)));
+    if (access.network_rules && access.network_rules->defers_clients)
+        return respond(error_response(ErrorCode::overloaded, "The cluster is starting. Try again."));
     if (!access.users || !request.client_principal.empty())
         return submit(operation, std::move(request), std::move(respond));
     if (!authenticator_) authenticator_.emplace(loop_);

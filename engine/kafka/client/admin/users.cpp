@@ -25,13 +25,14 @@ base::Error alter_user_error(const wire::AlterUserScramCredentialsResponse& resp
 /// Waits until the credential has propagated to `broker`.
 Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::State> state,
                                                 std::int32_t broker, std::string user,
-                                                security::ScramMechanism mechanism) {
+                                                security::ScramMechanism mechanism, std::int32_t iterations) {
     wire::DescribeUserScramCredentialsRequest request;
     request.users.emplace().emplace_back().name = user;
     const auto error_of = [&](const wire::DescribeUserScramCredentialsResponse& response, bool) {
         for (const auto& result : response.results)
             for (const auto& info : result.credential_infos)
-                if (info.mechanism == static_cast<std::int8_t>(mechanism)) return no_error();
+                if (info.mechanism == static_cast<std::int8_t>(mechanism) && info.iterations == iterations)
+                    return no_error();
         return base::Error(ErrorCode::request_timed_out,
                            fmt::format("broker {} has not received the credentials of {} yet", broker, user));
     };
@@ -90,7 +91,7 @@ Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string
     const auto refreshed = co_await state->refresh_metadata(no_topics);
     if (!refreshed) co_return refreshed.error();
     for (const Node& node : refreshed->nodes) {
-        const auto known = co_await broker_has_credential(state, node.id, user, mechanism);
+        const auto known = co_await broker_has_credential(state, node.id, user, mechanism, iterations);
         if (!known) co_return known.error();
     }
     co_return base::Result<>();

@@ -17,7 +17,7 @@ struct User {
 Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster,
                                                           std::optional<std::int32_t> broker = {});
 /// Creates or updates a credential. Only the salted hash is sent. Returns when every broker has a credential
-/// for `mechanism`; a changed password may take a moment longer to propagate.
+/// with this mechanism and iteration count. A change of only the password may take a moment longer.
 Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string user, std::string password,
                                        security::ScramMechanism mechanism,
                                        std::int32_t iterations = security::min_scram_iterations);

@@ -319,7 +319,10 @@ Awaitable<void> ResourceReconciler::restore_passwords() {
         if (user.password.value_or("").empty() || std::ranges::none_of(*current_.resources.users, is_same))
             continue;
         const auto mechanism = static_cast<security::ScramMechanism>(user.mechanism);
-        const auto done = co_await client::set_password(client_, user.name, *user.password, mechanism);
+        // Only a changed iteration count shows that a broker no longer accepts the former password.
+        auto done = co_await client::set_password(client_, user.name, *user.password, mechanism,
+                                                  security::min_scram_iterations + 1);
+        if (done) done = co_await client::set_password(client_, user.name, *user.password, mechanism);
         if (done) continue;
         // This is only a warning, because a cluster must also start on a full disk.
         const std::string note = api::located_message(

@@ -14,6 +14,7 @@ void AccountService::register_commands(router::CommandRouter& router) {
 }
 
 base::Result<> AccountService::prepare() {
+    cluster_.network_rules->defers_iam_clients = cluster_.options.applies_iam_section;
     if (!document_.empty()) return save(); // It arrived while the cluster was stopped.
     auto stored = load_account_document(cluster_.data_dir.path());
     if (!stored) return stored.error();
@@ -53,6 +54,7 @@ base::Result<> AccountService::save() const {
 base::Result<> AccountService::use_account(std::string document) {
     if (const auto applied = apply(document); !applied) return applied;
     document_ = std::move(document);
+    cluster_.network_rules->defers_iam_clients = false;
     return cluster_.fleet ? save() : base::Result<>(); // Otherwise the next start saves it.
 }
 

@@ -54,7 +54,7 @@ void DocumentService::register_commands(router::CommandRouter& router) {
 }
 
 base::Result<> DocumentService::prepare() {
-    resources_ = {};
+    resources_ = cluster_.options.resources ? *cluster_.options.resources : api::ClusterResources();
     const std::filesystem::path& path = cluster_.options.document;
     if (path.empty() || !cluster_.posix_disk.exists(path)) return {};
     auto document = load_cluster_document(path);
@@ -93,8 +93,9 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
         base::Result<> result;
         if (const auto* failed = body.get_if<api::Failed>()) result = base::Error(*failed);
-        if (const auto* plan = body.get_if<api::PlanResponse>())
+        if (const auto* plan = body.get_if<api::PlanResponse>(); plan && !cluster_.options.document.empty())
             log_applied_plan(*plan, cluster_.options.document);
+        if (result) cluster_.network_rules->defers_clients = false;
         // A failure closes the admin connection, whose callback this is.
         cluster_.control.post([done, result] { done(result); });
     };

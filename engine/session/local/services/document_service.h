@@ -15,6 +15,8 @@ public:
     void register_commands(router::CommandRouter& router) override;
     /// Reads and checks the document, so that an invalid one fails before any node starts.
     base::Result<> prepare() override;
+    /// Makes clients wait until apply() has succeeded.
+    void on_opened() override { cluster_.network_rules->defers_clients = !resources_.locations.empty(); }
     /// Calls `done` once, at once if nothing is declared. REQUIRES: the admin service is connected.
     void apply(std::function<void(const base::Result<>&)> done);
 
