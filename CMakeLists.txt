@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(Riparium VERSION 0.1.0 LANGUAGES CXX
+project(Riparium VERSION 1.0.0 LANGUAGES CXX
         DESCRIPTION "Local multi-AZ Kafka-compatible cluster for development and testing")
 
 option(RIPARIUM_UI "Build the window (Qt Widgets)" ON)

@@ -347,7 +347,7 @@ base::Result<std::int16_t> Connection::State::version_for(const wire::Api& api) 
 Awaitable<base::Result<>> Connection::State::fetch_api_versions() {
     wire::ApiVersionsRequest request;
     request.client_software_name = "riparium";
-    request.client_software_version = "0.1.0";
+    request.client_software_version = RIPARIUM_VERSION;
     const wire::Api& api = wire::ApiVersionsRequest::api;
     std::int16_t version = api.versions.max;
     // A broker that does not support this version responds in version 0 with its supported versions
