@@ -139,7 +139,9 @@ private slots:
             }
             return text;
         };
-        QTRY_COMPARE_WITH_TIMEOUT(mismatches(), QString(), long_wait_ms);
+        // QTRY_COMPARE evaluates its argument once more after a match, which would measure another interval.
+        QString last = mismatches();
+        QTRY_COMPARE_WITH_TIMEOUT(last.isEmpty() ? last : last = mismatches(), QString(), long_wait_ms);
     }
 
     void a_failing_function_has_failed_records_and_no_progress() {
