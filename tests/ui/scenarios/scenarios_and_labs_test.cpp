@@ -27,6 +27,7 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QTemporaryDir>
+#include <sys/wait.h>
 
 using namespace Qt::StringLiterals;
 
@@ -144,7 +145,13 @@ private slots:
         window_ = std::make_unique<ui::MainWindow>(app::engineSessions(), panes());
         window_->show();
     }
-    void cleanup() { window_.reset(); }
+    /// Each ripariumctl must end after its window. Its QProcess is deleted only then.
+    void cleanup() {
+        window_.reset();
+        siginfo_t child{};
+        QVERIFY(
+            eventually([&] { return ::waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) < 0; }));
+    }
 
     void a_file_runs_only_after_approval_and_shows_its_failed_check() {
         QVERIFY(openScenario(u"failing"_s,
