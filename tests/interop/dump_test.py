@@ -86,7 +86,7 @@ class Dump(unittest.TestCase):
 
     def test_a_compacted_log_is_read_with_its_tombstones_and_their_horizon(self):
         files = sorted(self.data_dir.glob('*/dump-compacted-0/*.log'))
-        out = self.check(','.join(map(str, files)), '--deep-iteration', '--print-data-log', '--max-message-size', '20000000')
+        out = self.check(','.join(map(str, files)), '--deep-iteration', '--max-message-size', '20000000')
         self.assertRegex(out, r'deleteHorizonMs: OptionalLong\[\d+\]')
         self.assertRegex(out, r'count: 0 ')  # An empty batch is kept for its offsets or sequence number.
 
