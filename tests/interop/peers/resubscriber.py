@@ -1,15 +1,23 @@
 """resubscriber.py ADDRESSES TOPIC...: KIP-848 consumers subscribe and unsubscribe at random, and must get partitions in the end.
 
 The calls race with heartbeats (decision 0045), so it takes many consumers to hit the race reliably.
+No consumer is closed: close() can hang in a pending rebalance callback, which holds the GIL (librdkafka issue 4884).
 """
-import concurrent.futures
 import faulthandler
+import os
+import queue
 import random
 import sys
+import threading
 import time
 
 import confluent_kafka
 import confluent_kafka.admin
+
+
+def finish(failure):
+    print(failure, file=sys.stderr, flush=True)
+    os._exit(bool(failure))
 
 
 def is_member(group, member_id):
@@ -18,7 +26,7 @@ def is_member(group, member_id):
 
 
 def resubscribe(seed):
-    """Returns whether the consumer got partitions in the end."""
+    """Reports whether the consumer got partitions in the end, and keeps polling for the other member's rebalances."""
     draw = random.Random(seed)
     group = f'group-{seed // 2}'
     consumer = confluent_kafka.Consumer({'bootstrap.servers': sys.argv[1], 'group.id': group, 'group.protocol': 'consumer'})
@@ -27,8 +35,9 @@ def resubscribe(seed):
         consumer.subscribe(draw.sample(sys.argv[2:], draw.choice([1, 2])), on_assign=lambda *_: None, on_revoke=lambda *_: None)
 
     def poll():
-        if (message := consumer.poll(0.02)) and message.error():
-            raise confluent_kafka.KafkaException(message.error())
+        # librdkafka gives a heartbeat only one interval to complete, and reconnects if a busy machine takes longer.
+        if (message := consumer.poll(0.02)) and message.error() and message.error().name() != '_TIMED_OUT':
+            finish(f'{group}: {message.error()}')
 
     def work():
         consumer.list_topics(timeout=30)
@@ -43,11 +52,15 @@ def resubscribe(seed):
         # send no further heartbeat. No broker can assign partitions to such a consumer.
         if time.monotonic() > deadline and not is_member(group, consumer.memberid()):
             break
-    consumer.close()
-    return assigned
+    results.put(assigned)
+    while True:
+        poll()
 
 
 faulthandler.dump_traceback_later(110, exit=True)  # Shows which call hangs, shortly before the test gives up.
-with concurrent.futures.ThreadPoolExecutor(40) as pool:
-    if (never_rejoined := list(pool.map(resubscribe, range(40))).count(False)) > 2:
-        sys.exit(f'{never_rejoined} consumers never rejoined their group.')
+threading.excepthook = lambda raised: finish(repr(raised.exc_value))
+results = queue.Queue()
+for number in range(40):
+    threading.Thread(target=resubscribe, args=[number]).start()
+never_rejoined = [results.get() for _ in range(40)].count(False)
+finish(f'{never_rejoined} consumers never rejoined their group.' if never_rejoined > 2 else '')
