@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import shutil
 import signal
 import socket
 import subprocess
@@ -18,7 +19,7 @@ RECORDS = [(b'k%d' % number, b'v', []) for number in range(100)]
 
 def refused(*arguments, **options):
     """Runs serve, expects exit code 1 and an empty stdout, and returns stderr."""
-    done = subprocess.run([CTL, 'serve', *arguments], capture_output=True, timeout=60, check=False, **options)
+    done = subprocess.run([CTL, 'serve', *arguments], capture_output=True, timeout=120, check=False, **options)
     error = done.stderr.decode()
     if done.returncode != 1 or done.stdout or not error.strip():
         raise AssertionError(f'exit {done.returncode}, stdout {done.stdout!r}, stderr {error!r}')
@@ -155,12 +156,27 @@ class Serve(unittest.TestCase):
         self.assertIn('meta.properties', refused('--preset', 'single', '--data-dir', self.folder))
         self.assertEqual(meta.read_text(), 'version=1\nnode.id=many\n')
 
-    def test_a_full_disk_rejects_writes_and_serves_reads(self):
+    def mount_small_disk(self):
         mounted = subprocess.run(['mount', '-t', 'tmpfs', '-o', 'size=24m', 'tmpfs', self.folder], capture_output=True,
                                  check=False)
         if mounted.returncode != 0:
             self.skipTest('mounting a small tmpfs is not permitted here')
         self.addCleanup(subprocess.run, ['umount', '-l', self.folder], check=True)
+
+    def test_a_start_on_a_nearly_full_disk_fails_only_if_it_cannot_store_a_changed_password(self):
+        self.mount_small_disk()
+        file, filler = (pathlib.Path(self.folder, name) for name in ('a.json', 'filler'))
+        users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(60)]
+        file.write_text(json.dumps({'name': 'a', 'preset': 'single', 'users': users}))
+        for _ in range(2):
+            with Server(file, environment=os.environ | {'PASSWORD': 'former'}):
+                pass
+            filler.unlink(missing_ok=True)
+            filler.write_bytes(bytes(shutil.disk_usage(self.folder).free - 32768))  # Enough to register the broker.
+        self.assertIn('Cannot change the password', refused(file, env=os.environ | {'PASSWORD': 'changed'}))
+
+    def test_a_full_disk_rejects_writes_and_serves_reads(self):
+        self.mount_small_disk()
         with Server('--preset', 'single', '--data-dir', self.folder) as running:
             clients.create_topic(running, 'full', 1)
             clients.Confluent.produce(running, 'full', RECORDS)

@@ -52,7 +52,7 @@ public:
     base::Result<> check_applicable() const;
     Awaitable<base::Result<>> apply();
     /// Sets the declared passwords of the users that existed. A plan cannot tell whether they differ.
-    Awaitable<void> restore_passwords();
+    Awaitable<base::Result<>> restore_passwords();
     std::vector<api::ResourceChange>& changes() { return changes_; }
     /// Whether a step failed because another apply was faster, so that a new plan can succeed.
     bool lost_race() const { return lost_race_; }
@@ -310,8 +310,8 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
     co_return done;
 }
 
-Awaitable<void> ResourceReconciler::restore_passwords() {
-    if (!desired_.users || !current_.resources.users) co_return;
+Awaitable<base::Result<>> ResourceReconciler::restore_passwords() {
+    if (!desired_.users || !current_.resources.users) co_return base::Result<>();
     for (const api::UserSpec& user : *desired_.users) {
         const auto is_same = [&](const api::UserSpec& other) {
             return other.name == user.name && other.mechanism == user.mechanism;
@@ -324,13 +324,14 @@ Awaitable<void> ResourceReconciler::restore_passwords() {
                                                   security::min_scram_iterations + 1);
         if (done) done = co_await client::set_password(client_, user.name, *user.password, mechanism);
         if (done) continue;
-        // This is only a warning, because a cluster must also start on a full disk.
-        const std::string note = api::located_message(
-            desired_, api::ResourceType::user, user.name, "password_env",
-            fmt::format("Cannot set the password of user {}: {}. Set it with 'ripariumctl user password'.",
-                        user.name, done.error().with_name()));
-        changes_.push_back({PlanAction::keep, api::ResourceType::user, user.name, {}, note});
+        const std::string message =
+            api::located_message(desired_, api::ResourceType::user, user.name, "password_env",
+                                 fmt::format("Cannot change the password of user {}: {}. Check the free disk "
+                                             "space. To start with the stored password, unset {}.",
+                                             user.name, done.error().with_name(), user.password_env));
+        co_return base::Error(done.error(), message);
     }
+    co_return base::Result<>();
 }
 
 /// Only plans, unless `applies`.
@@ -354,9 +355,9 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
             co_await pause_for(pause);
             continue;
         }
-        if (!done) co_return done.error();
         const bool is_start = command.tolerate_drift; // A start also reports what is not declared.
-        if (is_start) co_await reconciler.restore_passwords();
+        if (done && is_start) done = co_await reconciler.restore_passwords();
+        if (!done) co_return done.error();
         api::PlanResponse response;
         response.changes = std::move(reconciler.changes());
         if (applies && !is_start)

@@ -34,6 +34,15 @@ void log_applied_plan(const api::PlanResponse& plan, const std::filesystem::path
         base::log::info("cluster", "resources created or updated from {}: {}", document.string(), applied);
 }
 
+/// A start must write the other passwords, or fail. These need no write, so a full disk does not prevent it.
+void drop_unchanged_passwords(std::vector<api::UserSpec>& users, const ClusterStateAggregator& state) {
+    for (api::UserSpec& user : users)
+        for (const auto& [mechanism, stored] : state.scram_credentials(user.name))
+            if (user.password && mechanism == static_cast<security::ScramMechanism>(user.mechanism) &&
+                security::is_password_of(mechanism, stored, *user.password))
+                user.password.reset();
+}
+
 } // namespace
 
 void DocumentService::register_commands(router::CommandRouter& router) {
@@ -88,6 +97,7 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     api::ApplyResources command;
     command.resources = std::exchange(resources_, {});
     for (ClusterService* service : cluster_.services) service->take_declared(command.resources);
+    if (command.resources.users) drop_unchanged_passwords(*command.resources.users, cluster_.state);
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
