@@ -53,7 +53,7 @@ public:
     /// Stops dispatching frames for `duration` (KIP-219 throttling). Responses are still sent.
     virtual void mute_for(base::Duration duration) = 0;
 
-    /// Empty unless I/O is suspended, because the node is frozen or cut off from the peer.
+    /// Empty unless the connection is muted, or the node is frozen or cut off from the peer.
     virtual std::optional<StalledPeer> stalled_peer() { return std::nullopt; }
 
     /// Total bytes transferred, including length prefixes.

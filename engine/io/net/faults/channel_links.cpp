@@ -55,9 +55,11 @@ bool Channel::suspended() const {
 }
 
 std::optional<StalledPeer> Channel::stalled_peer() {
-    if (!open_ || !suspended()) return std::nullopt;
+    const bool is_muted = unmute_timer_ && unmute_timer_->armed();
+    if (!open_ || (!suspended() && !is_muted)) return std::nullopt;
     pollfd socket{.fd = socket_->native_handle(), .events = POLLRDHUP};
     const bool closed = ended_while_paused_ || eof_ || ::poll(&socket, 1, 0) > 0;
+    if (!suspended()) return StalledPeer{false, closed}; // A throttled request is not overdue.
     boost::system::error_code ignored;
     const std::size_t unread = received_while_paused_ + socket_->available(ignored);
     // A TLS client ends with alerts, which are not a request. Java sends two of 40 bytes.
