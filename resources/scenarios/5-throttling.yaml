@@ -5,7 +5,7 @@ steps:
   - name: Limit the application to a fraction of its rate
     run: quota set --client-id $CLIENT_ID producer_byte_rate=$LOW_RATE consumer_byte_rate=$LOW_RATE
   - name: Wait until it is throttled
-    run: clients
+    run: clients --client-id $CLIENT_ID
     until: $[*].throttle_ms > 0
   - wait: 10s
   - name: Remove the quota

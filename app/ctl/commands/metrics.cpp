@@ -364,8 +364,10 @@ int top(const Invocation& call) {
 
 int clients(const Invocation& call) {
     BlockingSession cluster(call);
-    const auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{});
+    auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{});
     if (!response) return cluster.exit_code();
+    if (const auto id = call.value("--client-id"))
+        std::erase_if(response->clients, [&](const api::Client& it) { return it.name.id != *id; });
     json::array all;
     std::string advice;
     for (const api::Client& it : response->clients) {
@@ -394,7 +396,8 @@ int clients(const Invocation& call) {
     }
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
-                     ? "No client has connected in the last five minutes.\n"
+                     ? fmt::format("No {}client has connected in the last five minutes.\n",
+                                   call.has("--client-id") ? "such " : "")
                      : clients_table(response->clients, SIZE_MAX) + (advice.empty() ? "" : '\n' + advice));
 }
 
@@ -495,7 +498,8 @@ Commands metrics_commands() {
          "  ripariumctl metrics open"},
         {section::monitoring, "metrics export", "prometheus|grafana", "Print a Prometheus scrape config or a Grafana dashboard", Target::local_cluster, metrics_export, {},
          "  ripariumctl metrics export prometheus > prometheus.yml"},
-        {section::monitoring, "clients", "", "List clients with their health and configuration advice", Target::local_cluster, clients, {output_option},
+        {section::monitoring, "clients", "", "List clients with their health and configuration advice", Target::local_cluster, clients,
+         {{"--client-id", "NAME", "List only this client ID"}, output_option},
          "A client is healthy, degraded, failing or disconnected. The causes are denied, errors, no_response, lag_stalled, lag_growing, retrying and throttled.\n  ripariumctl clients -o json"},
         {{}, "alarm", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option}, {}},
         {section::monitoring, "alarm list", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option},
