@@ -170,14 +170,14 @@ base::Result<> require_topics(BlockingSession& session, const ApplicationTopics&
     return {};
 }
 
-/// Brokers report their clients each second, so it waits for those that have only just come or gone. The
-/// connection of a throttled client outlives it, so only requests count.
+/// Brokers report their clients each second, so it waits for those that have only just come or gone.
 std::vector<std::string> connected_clients(BlockingSession& session) {
     std::this_thread::sleep_for(std::chrono::seconds(2));
     std::vector<std::string> ids;
     if (const auto response = session.request<api::ClientsResponse>(api::DescribeClients{}))
         for (const api::Client& it : response->clients)
-            if (it.request_rate > 0 && !api::is_internal_client(it.name.id)) ids.push_back(it.name.id);
+            if ((it.connections > 0 || it.request_rate > 0) && !api::is_internal_client(it.name.id))
+                ids.push_back(it.name.id);
     return ids;
 }
 
