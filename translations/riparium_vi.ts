@@ -21110,6 +21110,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Có lẽ ứng dụng coi một lỗi tạm thời là lỗi nghiêm trọng. Hãy thử lại khi hết thời gian chờ hoặc commit thất bại, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
     </message>
     <message>
+        <source>The cluster denied it access. Fetch a fresh token or password for each login, not only at the start, and check its ACLs or IAM policy.</source>
+        <translation>Cụm đã từ chối truy cập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động, và kiểm tra ACL hoặc chính sách IAM của ứng dụng.</translation>
+    </message>
+    <message>
         <source>It is connected to no live broker, so it probably knows only the failed one. List a broker of each AZ in bootstrap.servers.</source>
         <translation>Ứng dụng không kết nối với broker nào đang chạy, nên có lẽ nó chỉ biết broker đã hỏng. Hãy ghi một broker của mỗi AZ vào bootstrap.servers.</translation>
     </message>

@@ -12,18 +12,17 @@ constexpr std::string_view client_state_names[] = {"disconnected", "healthy", "d
 constexpr std::string_view client_cause_names[] = {"none",        "denied",      "errors",   "no_response",
                                                    "lag_stalled", "lag_growing", "retrying", "throttled"};
 
+} // namespace
+
 std::string client_denial_text(const api::AccessRefused& denial) {
     const boost::json::object event = local::refusal_json(denial);
-    const std::string_view cause = event.at("cause").as_string();
+    std::string cause(event.at("cause").as_string());
+    if (!denial.detail.empty()) cause += "; " + denial.detail;
     if (!denial.resource)
         return fmt::format("fails to authenticate ({}). Check its credentials and security.protocol.", cause);
     return fmt::format("is denied {} requests for '{}' as {} ({}). Change the ACLs or the IAM policy.",
-                       denial.api, denial.resource->name, denial.principal,
-                       denial.detail.empty() ? std::string(cause)
-                                             : fmt::format("{}; {}", cause, denial.detail));
+                       denial.api, denial.resource->name, denial.principal, cause);
 }
-
-} // namespace
 
 std::string health_label(const api::ClientHealth& health) {
     const std::string state(base::name_of_enum(client_state_names, health.state));

@@ -2,6 +2,7 @@
 
 #include "api/analysis/internal.h"
 #include "api/json_names.h"
+#include "app/ctl/commands/client_health_text.h"
 #include "kafka/capture/rules.h"
 
 #include <fmt/format.h>
@@ -45,10 +46,8 @@ bool ClusterObserver::poll(bool now) {
     is_working_ = false;
     for (const api::TopicTraffic& it : traffic->traffic) record_traffic(it);
     for (const api::RuleStatus& rule : rules->rules) rules_[rule.key] = rule;
-    for (const api::Event& event : session_.take_events(false))
-        if (const auto* it = std::get_if<api::GroupRebalanced>(&event.body);
-            it && topics_by_group_.contains(it->group))
-            evidence_.rebalances[it->group].push_back(polled_at_);
+    for (const api::Event& event : session_.take_events(false)) record_event(event);
+    if (has_worked_since(denied_at_)) evidence_.denial.clear();
     record_faults();
     record_losses();
     if (now || polled_at_ >= sampled_at_ + 1) take_sample();
@@ -72,6 +71,7 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
     if (topics_.output.empty() ? reads || topics_.input.empty()
                                : traffic.produced && traffic.topic == topics_.output) {
         is_working_ = true;
+        if (evidence_.client_ids.size() < 20) evidence_.client_ids.insert(traffic.client_id);
         evidence_.only_fetched &= !traffic.produced;
     }
     if (reads || main_traffic_.client_id.empty()) main_traffic_ = traffic;
@@ -92,6 +92,16 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
             if (std::ranges::count(member.partitions, traffic.topic, &api::GroupMember::Partition::topic) > 0)
                 topics_by_group_[id].insert(traffic.topic);
     }
+}
+
+void ClusterObserver::record_event(const api::Event& event) {
+    if (const auto* it = std::get_if<api::GroupRebalanced>(&event.body);
+        it && topics_by_group_.contains(it->group))
+        evidence_.rebalances[it->group].push_back(polled_at_);
+    const auto* denial = std::get_if<api::AccessRefused>(&event.body);
+    if (!denial || denial->client_id.empty() || !is_application(denial->client_id)) return;
+    evidence_.denial = fmt::format("The client {} {}", denial->client_id, client_denial_text(*denial));
+    denied_at_ = polled_at_;
 }
 
 void ClusterObserver::record_faults() {

@@ -48,6 +48,7 @@ public:
 private:
     bool is_application(const std::string& client_id) const;
     void record_traffic(const api::TopicTraffic& traffic);
+    void record_event(const api::Event& event);
     void record_faults();
     void record_losses();
     void take_sample();
@@ -58,7 +59,7 @@ private:
     ScenarioResult& result_;
     base::Instant start_ = std::chrono::steady_clock::now();
     api::RowStore rows_at_start_;
-    double polled_at_ = -1, sampled_at_ = 0;
+    double polled_at_ = -1, sampled_at_ = 0, denied_at_ = 0;
     bool is_working_ = false, is_running_ = true;
     api::TopicTraffic main_traffic_;
     std::map<std::string, std::set<std::string>> topics_by_group_;

@@ -5,6 +5,8 @@
 #include "app/ctl/scenarios/delivery_audit.h"
 #include "app/ctl/scenarios/scenario.h"
 
+#include <set>
+
 namespace ctl {
 
 /// From best to worst.
@@ -17,8 +19,11 @@ struct ScenarioEvidence {
     std::string bad_record; ///< What the last `bad-record` step reported.
 
     std::string unexpected_end, last_output;
-    bool only_fetched = true; ///< Whether no write counted as work of the application.
-    std::string other_writer; ///< The ID of another client that wrote to the output topic.
+    bool only_fetched = true;         ///< Whether no write counted as work of the application.
+    std::string other_writer;         ///< The ID of another client that wrote to the output topic.
+    std::set<std::string> client_ids; ///< Those whose traffic counted as work of the application.
+    /// The last failed login or denied request of the application, unless it has worked since.
+    std::string denial;
     bool was_awaited = false;
     std::string stalled_step; ///< The `app: await` step that timed out.
     bool is_connected = true; ///< Whether the application had a connection at that time.
