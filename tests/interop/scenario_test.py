@@ -6,6 +6,7 @@ scenario_proof_slow_test.py runs the built-in scenarios with Kafka's timings.
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -81,6 +82,13 @@ class Checks(ScenarioCase):
     def test_acks_1_loses_acknowledged_records(self):
         failed = self.run_scenario('broker-failure', *TOPICS, '--delivery', 'none', '--config', 'broker.session.timeout.ms=9000', '--', *APP, 'acks', code=1)
         self.assertIn('acks=all', failed['no_loss']['advice'])
+
+    def test_a_refused_login_is_named_as_the_cause_of_a_stall(self):
+        name = self.file([{'run': 'user delete app --yes'}, {'wait': '1s'}, {'app': 'await', 'timeout': '1s'}])
+        command = 'while sleep 0.2; do echo 1 | kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -Pt invoices; done'
+        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']
+        self.assertIn('fresh token or password', check['advice'])
+        self.assertIn('rdkafka fails to authenticate', check['detail'])
 
     def test_a_hung_application_and_its_children_are_ended(self):
         self.assertIn('lag', self.misbehave('hang', lag='1s'))
@@ -177,6 +185,26 @@ class RunningCluster(ScenarioCase):
             until_equal(lambda: self.listing('quota', 'list'), quotas)
             until(lambda: not os.path.exists(f'{self.data}/replaced-quotas.json'), 'later starts leave the quotas alone')
 
+    def test_a_quota_that_the_user_changed_after_a_killed_run_survives_the_next_run_and_start(self):
+        self.data = str(self.folder / 'kept')
+
+        def kill_a_run_and_change_its_quota(client):
+            steps = [{'run': f'quota set --client-id {client} producer_byte_rate=11 consumer_byte_rate=11'}, {'shell': 'touch reached'}, {'wait': '10min'}]
+            with subprocess.Popen([CTL, 'scenario', 'run', self.file(steps), '--yes', '-d', self.data], stdout=subprocess.DEVNULL,
+                                  preexec_fn=die_with_parent, **self.where) as runner:
+                until((self.folder / 'reached').exists, 'the quota is set')
+                runner.kill()
+            (self.folder / 'reached').unlink()
+            server.ctl('quota', 'set', '--client-id', client, 'producer_byte_rate=7000')
+        with Server('--preset', 'single', '--data-dir', self.data) as server:
+            server.ctl('topic', 'create', 'orders')
+            server.ctl('load-generator', 'produce', 'orders')
+            kill_a_run_and_change_its_quota('first')
+            self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, code=0)
+            kill_a_run_and_change_its_quota('second')
+        with Server('--data-dir', self.data):
+            until_equal(lambda: re.findall(r"(\w+_rate)': (\d+)", str(self.listing('quota', 'list'))), 2 * [('producer_byte_rate', '7000')])
+
     def test_a_producer_that_was_already_running_must_still_write_at_the_end(self):
         ripariumctl('load-generator', 'produce', 'invoices', '--name', 'mine', '-d', self.data)
         name = self.file([{'run': 'load-generator stop mine'}], checks={'lag': '1s'})
@@ -205,6 +233,26 @@ class RunningCluster(ScenarioCase):
         self.assertIn('never connected', self.last['verdict']['reason'])
         self.run_scenario('credential-expiry', '--data-dir', self.data, code=2)
         self.assertIn('connections.max.reauth.ms', self.last['verdict']['reason'])
+
+    def test_a_client_that_was_idle_does_not_stand_for_the_application(self):
+        bootstrap = self.listing('status')['cluster']['bootstrap']
+        os.mkfifo(self.folder / 'input')
+        with subprocess.Popen(f'exec kcat -b {bootstrap} -Pt invoices <> input', shell=True, **self.where) as other:
+            try:
+                until(lambda: 'rdkafka' in str(self.listing('clients')), 'kcat is connected')
+                self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, *TOPICS[2:], '--start-timeout', '3s', '--',
+                                  'sh', '-c', 'while sleep 0.1; do seq 1000; done > input', code=2)
+            finally:
+                other.kill()
+        self.assertIn('already there: rdkafka', self.last['verdict']['reason'])
+
+    def test_a_throttled_client_is_listed_by_its_id_and_is_gone_when_it_has_ended(self):
+        ripariumctl('quota', 'set', '--client-id', 'slow', 'producer_byte_rate=1', '-d', self.data)
+        ripariumctl('load-generator', 'produce', 'orders', '--name', 'slow', '-d', self.data)
+        until(lambda: any(client['throttle_ms'] for client in self.listing('clients', '--client-id', 'slow')), 'it is throttled')
+        self.assertEqual(self.listing('clients', '--client-id', 'other'), [])
+        ripariumctl('load-generator', 'kill', 'slow', '-d', self.data)
+        until_equal(lambda: {client['connections'] for client in self.listing('clients', '--client-id', 'slow')}, {0})
 
     def test_a_backlog_with_the_same_ids_is_not_taken_for_duplicates(self):
         ripariumctl('produce', 'orders', '-d', self.data, stdin=''.join(f'{{"order_id":{n % 2000},"total":1}}\n' for n in range(40_000)))

@@ -37,15 +37,10 @@ std::int64_t offset_sum(const PartitionOffsets& offsets) {
     return sum;
 }
 
-using local::QuotaValues;
-
-base::Result<QuotaValues> read_quota_values(BlockingSession& session) {
+base::Result<local::QuotaValues> read_quota_values(BlockingSession& session) {
     const auto response = session.request<api::QuotasResponse>(api::DescribeQuotas{});
     if (!response) return response.error();
-    QuotaValues values;
-    for (const api::Quota& quota : response->quotas)
-        for (const auto& [key, limit] : quota.limits) values[{quota.owner, key}] = limit;
-    return values;
+    return local::quota_values(*response);
 }
 
 class ScenarioRun {
@@ -96,7 +91,7 @@ private:
     TopicReader reader_;
     StepRunner steps_;
     std::set<api::LoadGeneratorKey> own_load_;
-    QuotaValues replaced_quotas_ = local::load_replaced_quotas(data_dir_);
+    local::ReplacedQuotas replaced_quotas_;
     PartitionOffsets ends_before_; ///< Those of main_topic() before the application started.
     std::optional<double> working_since_;
     /// The inputs from `input_start_` to `input_end_` must appear after `output_start_`.
@@ -186,6 +181,9 @@ base::Result<> ScenarioRun::warm_up() {
     if (!session_.rows().faults.empty() || session_.rows().cluster.maintenance)
         return invalid_run(
             "The cluster already has a fault or a rolling restart. Run 'ripariumctl heal', or wait for it.");
+    const auto quotas = read_quota_values(session_);
+    if (!quotas) return quotas.error();
+    replaced_quotas_ = local::load_replaced_quotas(data_dir_, *quotas); // A killed run leaves them.
     const auto backlog = reader_.record_ends(topics_.input);
     if (!backlog) return backlog.error();
     const bool has_old_traffic =
@@ -205,6 +203,7 @@ base::Result<> ScenarioRun::warm_up() {
         if (!evidence_.unexpected_end.empty())
             return invalid_run(fmt::format("The application {} before the first step.\n{}",
                                            evidence_.unexpected_end, output));
+        if (!evidence_.denial.empty()) return invalid_run(evidence_.denial + '\n' + output);
         if (observer_.clients().empty() && !topics_.other_clients.empty())
             return invalid_run(fmt::format("The application never connected, or it shares its client.id with "
                                            "a client that was already there: {}.\n{}",
@@ -340,7 +339,8 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
     if (!after) return after.error();
     for (const auto& [key, value] : *after) before->try_emplace(key);
     for (const auto& [key, value] : *before)
-        if ((*after)[key] != value) replaced_quotas_.try_emplace(key, value);
+        if (const auto now = (*after)[key]; now != value)
+            replaced_quotas_.insert({key, {value, now}}).first->second.replacement = now;
     if (const auto saved = local::save_replaced_quotas(data_dir_, replaced_quotas_); !saved)
         return saved.error();
     return done;
@@ -387,8 +387,8 @@ base::Result<> ScenarioRun::heal() {
     if (observer_.poll(true) && session_.rows().cluster.maintenance)
         (void)session_.request(api::StopMaintenance{});
     const auto lifted = session_.request(api::LiftAllFaults{});
-    for (const auto& [key, value] : replaced_quotas_)
-        if (const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, value}}});
+    for (const auto& [key, quota] : replaced_quotas_)
+        if (const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, quota.former}}});
             !restored)
             return restored.error();
     if (const auto saved = local::save_replaced_quotas(data_dir_, {}); !saved) return saved;

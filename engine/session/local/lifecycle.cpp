@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "base/rng.h"
+#include "session/local/faults/replaced_quotas.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
 
@@ -182,10 +183,17 @@ void Lifecycle::await_online() {
 
 void Lifecycle::start_services() {
     for (ClusterService* service : cluster_.services) service->start();
-    document_.apply([this](const base::Result<>& applied) {
-        if (failure_ || cluster_.row.state != api::ClusterState::starting) return; // A stop has cancelled it.
+    const auto is_cancelled = [this] {
+        return failure_ || cluster_.row.state != api::ClusterState::starting;
+    };
+    const auto finish = [this, is_cancelled](const base::Result<>& applied) {
+        if (is_cancelled()) return;
         if (!applied) return fail(applied.error());
         finish_start();
+    };
+    // The document comes last, so that its quotas prevail.
+    restore_replaced_quotas(cluster_, [this, is_cancelled, finish] {
+        if (!is_cancelled()) document_.apply(finish);
     });
 }
 

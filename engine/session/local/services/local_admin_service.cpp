@@ -2,8 +2,6 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/transaction_commands.h"
-#include "base/log.h"
-#include "session/local/faults/replaced_quotas.h"
 
 namespace local {
 
@@ -11,7 +9,6 @@ void LocalAdminService::start() {
     connect();
     elect_preferred_leaders();
     unregister_removed_brokers();
-    restore_replaced_quotas();
 }
 
 void LocalAdminService::tick() {
@@ -65,21 +62,6 @@ void LocalAdminService::unregister_removed_brokers() {
             [id = finding.broker](client::ClusterClient& client) { return client.unregister_broker(id); },
             [](const base::Result<>&) {});
     }
-}
-
-/// Restores one quota, and then the next. What fails is tried again at the next start.
-void LocalAdminService::restore_replaced_quotas() {
-    QuotaValues rest = load_replaced_quotas(cluster_.data_dir.path());
-    if (rest.empty()) return;
-    const auto first = rest.extract(rest.begin());
-    const auto& [entity, key] = first.key();
-    base::log::info("cluster", "restoring the quota {:?}, which an interrupted scenario has changed", key);
-    const auto go_on = [this, rest](const api::ResponseBody& body) {
-        if (!body.get_if<api::Failed>() && save_replaced_quotas(cluster_.data_dir.path(), rest))
-            restore_replaced_quotas();
-    };
-    cluster_.commands.dispatch(cluster_.responder.request_with_callback(go_on),
-                               api::AlterQuota{entity, {{key, first.mapped()}}});
 }
 
 /// Queries only the partitions whose last stable offset has not advanced since the previous check.

@@ -27,7 +27,6 @@ private:
     void connect();
     void elect_preferred_leaders();
     void unregister_removed_brokers();
-    void restore_replaced_quotas();
     void detect_hanging_transactions();
 
     ClusterContext& cluster_;
