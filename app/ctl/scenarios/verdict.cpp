@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 // This marks the texts that the window translates, for lupdate. The command line does not use Qt.
 #define QT_TRANSLATE_NOOP(context, text) text
@@ -20,9 +19,6 @@ constexpr const char* bad_record_advice = QT_TRANSLATE_NOOP(
     "ui::ScenarioText",
     "The application cannot get past a record that it cannot read. Catch the error for each record, and skip "
     "the record or send it to a dead letter topic. In Kafka Streams, set deserialization.exception.handler.");
-constexpr const char* denial_advice = QT_TRANSLATE_NOOP(
-    "ui::ScenarioText", "The cluster denied it access. Fetch a fresh token or password for each login, not "
-                        "only at the start, and check its ACLs or IAM policy.");
 
 CheckResult concluded(CheckResult check, ScenarioState state, std::string detail, std::string advice = {},
                       std::string record = {}) {
@@ -45,8 +41,7 @@ CheckResult check_alive(const ScenarioEvidence& seen) {
                          QT_TRANSLATE_NOOP("ui::ScenarioText", "No command was given."));
     if (seen.unexpected_end.empty()) return check;
     const char* advice =
-        !seen.denial.empty()       ? denial_advice
-        : !seen.bad_record.empty() ? bad_record_advice
+        !seen.bad_record.empty() ? bad_record_advice
         : seen.was_restarted
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
                                 "It may be unable to start while a broker is down. List a broker of each AZ "
@@ -62,12 +57,9 @@ CheckResult check_alive(const ScenarioEvidence& seen) {
 CheckResult check_progress(const ScenarioEvidence& seen) {
     const CheckResult check{"progress",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "The application keeps working")};
-    if (seen.stalled_step.empty())
-        return concluded(check, ScenarioState::passed,
-                         fmt::format("client.id: {}", fmt::join(seen.client_ids, ", ")));
+    if (seen.stalled_step.empty()) return check;
     const char* advice =
-        !seen.denial.empty()       ? denial_advice
-        : !seen.bad_record.empty() ? bad_record_advice
+        !seen.bad_record.empty() ? bad_record_advice
         : !seen.is_connected
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
                                 "It is connected to no live broker, so it probably knows only the failed "
@@ -90,8 +82,7 @@ CheckResult check_lag(const ScenarioEvidence& seen) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("It took {:.1f} s.", seen.recovery_seconds));
     const char* advice =
-        !seen.denial.empty() ? denial_advice
-        : seen.bad_record.empty()
+        seen.bad_record.empty()
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
                                 "The consumer has stopped, is too slow, or does not commit. Keep polling "
                                 "after an error, and commit the last offsets too, by hand or with "
@@ -224,8 +215,6 @@ std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const Scenari
     if (checks.order && evidence.delivery && !scenario.topics.input.empty())
         results.push_back(check_order(evidence));
     results.push_back(check_rebalances(evidence, checks.max_rebalances));
-    for (CheckResult& check : results)
-        if (check.advice == denial_advice) check.detail += '\n' + evidence.denial;
     return results;
 }
 
