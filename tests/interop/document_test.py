@@ -220,6 +220,12 @@ class Starting(DocumentTest):
               first_connection(address) as connection):
             self.assertEqual(connection.response_fields('DescribeUserScramCredentials', 0, 'error_code'), [31])  # CLUSTER_AUTHORIZATION_FAILED
 
+    def test_a_start_warns_of_the_password_of_a_former_mechanism(self):
+        for mechanism, warns in (('SCRAM-SHA-512', False), ('SCRAM-SHA-512', False), ('SCRAM-SHA-256', True)):
+            self.write('a.json', {'name': 'a', 'preset': 'single', 'users': [{'name': 'ann', 'mechanism': mechanism, 'password_env': 'CHECKOUT_PASSWORD'}]})
+            with Server(str(self.folder / 'a.json')) as server:
+                self.assertEqual('"ann" can still log in' in server.stderr(), warns)
+
     def test_a_missing_password_fails_the_start(self):
         self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')
         done = self.ctl('serve', 'a.yaml', code=1)

@@ -8,6 +8,7 @@
 #include "session/local/topology/iam_section.h"
 
 #include <fmt/format.h>
+#include <set>
 
 namespace local {
 
@@ -32,6 +33,21 @@ void log_applied_plan(const api::PlanResponse& plan, const std::filesystem::path
                         undeclared, document.string());
     if (applied > 0)
         base::log::info("cluster", "resources created or updated from {}: {}", document.string(), applied);
+}
+
+/// A plan lists undeclared users, but not the other credentials of a declared one.
+void warn_of_undeclared_credentials(const std::vector<api::UserSpec>& users,
+                                    const ClusterStateAggregator& state) {
+    std::set<std::pair<std::string, security::ScramMechanism>> declared;
+    for (const api::UserSpec& user : users)
+        declared.emplace(user.name, static_cast<security::ScramMechanism>(user.mechanism));
+    for (const api::UserSpec& user : users)
+        for (const auto& [mechanism, stored] : state.scram_credentials(user.name))
+            if (!declared.contains({user.name, mechanism}))
+                base::log::warn("cluster",
+                                "The user {:?} can still log in with a password for another SCRAM mechanism "
+                                "than the declared one. To remove it, delete the user and start again.",
+                                user.name);
 }
 
 /// A start must write the other passwords, or fail. These need no write, so a full disk does not prevent it.
@@ -97,7 +113,10 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     api::ApplyResources command;
     command.resources = std::exchange(resources_, {});
     for (ClusterService* service : cluster_.services) service->take_declared(command.resources);
-    if (command.resources.users) drop_unchanged_passwords(*command.resources.users, cluster_.state);
+    if (auto& users = command.resources.users) {
+        warn_of_undeclared_credentials(*users, cluster_.state);
+        drop_unchanged_passwords(*users, cluster_.state);
+    }
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
