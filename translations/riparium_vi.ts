@@ -21110,8 +21110,16 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Có lẽ ứng dụng coi một lỗi tạm thời là lỗi nghiêm trọng. Hãy thử lại khi hết thời gian chờ hoặc commit thất bại, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
     </message>
     <message>
-        <source>The cluster denied it access. Fetch a fresh token or password for each login, not only at the start, and check its ACLs or IAM policy.</source>
-        <translation>Cụm đã từ chối truy cập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động, và kiểm tra ACL hoặc chính sách IAM của ứng dụng.</translation>
+        <source>The cluster refused its login. Fetch a fresh token or password for each login, not only at the start.</source>
+        <translation>Cụm đã từ chối lần đăng nhập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động.</translation>
+    </message>
+    <message>
+        <source>The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.</source>
+        <translation>Cụm đã từ chối một yêu cầu của ứng dụng. Hãy cho phép yêu cầu đó trong ACL hoặc chính sách IAM.</translation>
+    </message>
+    <message>
+        <source>It is still throttled, because one request far exceeded a quota. Lower fetch.max.bytes or batch.size, or raise --recovery-timeout.</source>
+        <translation>Ứng dụng vẫn bị điều tiết vì một yêu cầu đã vượt xa quota. Hãy giảm fetch.max.bytes hoặc batch.size, hoặc tăng --recovery-timeout.</translation>
     </message>
     <message>
         <source>It is connected to no live broker, so it probably knows only the failed one. List a broker of each AZ in bootstrap.servers.</source>

@@ -90,6 +90,11 @@ class Checks(ScenarioCase):
         self.assertIn('fresh token or password', check['advice'])
         self.assertIn('rdkafka fails to authenticate', check['detail'])
 
+    def test_the_refused_login_of_another_client_is_not_taken_for_the_cause(self):
+        other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
+        steps = [{'background': other}, *MISBEHAVE, {'app': 'await', 'timeout': '1s'}]
+        self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['progress']['advice'])
+
     def test_a_hung_application_and_its_children_are_ended(self):
         self.assertIn('lag', self.misbehave('hang', lag='1s'))
         for pid in (self.folder / 'pids').read_text().split():
@@ -204,6 +209,16 @@ class RunningCluster(ScenarioCase):
             kill_a_run_and_change_its_quota('second')
         with Server('--data-dir', self.data):
             until_equal(lambda: re.findall(r"(\w+_rate)': (\d+)", str(self.listing('quota', 'list'))), 2 * [('producer_byte_rate', '7000')])
+
+    def test_the_load_of_a_killed_run_is_named(self):
+        ripariumctl('load-generator', 'produce', 'orders', '--name', 'scenario-producer', '-d', self.data)
+        self.run_scenario('throttling', '--data-dir', self.data, *TOPICS, code=2)
+        self.assertIn('load-generator stop scenario-producer', self.last['verdict']['reason'])
+
+    def test_a_quota_that_the_cluster_rejects_leaves_nothing_to_restore(self):
+        self.run_scenario(self.file([{'run': 'quota set --client-id a nonsense=1'}], load=[{'produce': 'orders'}]), '--data-dir', self.data, code=2)
+        self.assertIn('Step 1 did not complete', self.last['verdict']['reason'])
+        self.assertFalse(os.path.exists(f'{self.data}/replaced-quotas.json'))
 
     def test_a_producer_that_was_already_running_must_still_write_at_the_end(self):
         ripariumctl('load-generator', 'produce', 'invoices', '--name', 'mine', '-d', self.data)

@@ -19,7 +19,9 @@ std::string client_denial_text(const api::AccessRefused& denial) {
     std::string cause(event.at("cause").as_string());
     if (!denial.detail.empty()) cause += "; " + denial.detail;
     if (!denial.resource)
-        return fmt::format("fails to authenticate ({}). Check its credentials and security.protocol.", cause);
+        return fmt::format(
+            "fails to authenticate ({}). Check its credentials, sasl.mechanism and security.protocol.",
+            cause);
     return fmt::format("is denied {} requests for '{}' as {} ({}). Change the ACLs or the IAM policy.",
                        denial.api, denial.resource->name, denial.principal, cause);
 }

@@ -1,10 +1,10 @@
 // ripariumctl quota ...
 
-#include "api/commands/quota_commands.h"
+#include "app/ctl/commands/quota.h"
+
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
-#include "app/ctl/table.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -33,23 +33,6 @@ std::string quota_entity_label(const api::ClientQuotaEntity& owner) {
     return text;
 }
 
-/// Prints a usage error and returns an empty entity if no option selects one.
-api::ClientQuotaEntity parse_quota_entity(const Invocation& call) {
-    api::ClientQuotaEntity owner;
-    for (const QuotaEntityOption& one : quota_entity_options)
-        if (const auto name = call.value(one.option))
-            owner[std::string(one.type)] = name->empty() ? std::nullopt : std::optional(*name);
-    if (owner.empty())
-        usage_error(fmt::format("{} requires an entity: --user, --client-id or --ip.", call.command_name));
-    return owner;
-}
-
-int change_quota(const Invocation& call, const api::ClientQuotaEntity& owner,
-                 const std::map<std::string, std::optional<double>>& changes) {
-    return BlockingSession(call).execute(api::AlterQuota{owner, changes},
-                                         fmt::format("Updated the quotas of {}.", quota_entity_label(owner)));
-}
-
 int quota_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::QuotasResponse>(api::DescribeQuotas{});
@@ -71,40 +54,49 @@ int quota_list(const Invocation& call) {
                              : table.text());
 }
 
-int quota_set(const Invocation& call) {
-    const auto owner = parse_quota_entity(call);
-    if (owner.empty()) return exit_usage;
-    std::map<std::string, std::optional<double>> changes;
+int change_quota(const Invocation& call) {
+    const auto change = parse_quota_change(call);
+    if (!change) return usage_error(change.error().detail);
+    const std::string entity = quota_entity_label(change->owner);
+    std::vector<std::string> names;
+    for (const auto& [type, name] : change->owner) names.push_back(name.value_or("default"));
+    if (call.command_name == "quota unset" &&
+        !confirm_in_production(
+            call, fmt::format("Remove {} from the quotas of {}?", fmt::join(call.arguments, ", "), entity),
+            std::move(names)))
+        return exit_failed;
+    return BlockingSession(call).execute(*change, fmt::format("Updated the quotas of {}.", entity));
+}
+
+} // namespace
+
+base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
+    const auto invalid = [](std::string why) {
+        return base::Error(base::ErrorCategory::invalid_argument, std::move(why));
+    };
+    api::AlterQuota change;
+    for (const QuotaEntityOption& one : quota_entity_options)
+        if (const auto name = call.value(one.option))
+            change.owner[std::string(one.type)] = name->empty() ? std::nullopt : std::optional(*name);
+    if (change.owner.empty())
+        return invalid(fmt::format("{} requires an entity: --user, --client-id or --ip.", call.command_name));
     for (const std::string& text : call.arguments) {
+        if (call.command_name == "quota unset") {
+            change.changes[text] = std::nullopt;
+            continue;
+        }
         const auto equals = text.find('=');
         const auto value =
             equals == std::string::npos ? std::nullopt : bytes(std::string_view(text).substr(equals + 1));
         if (!value)
-            return usage_error(
+            return invalid(
                 fmt::format("quota set requires LIMIT=VALUE, e.g. producer_byte_rate=10MB/s, not {}.", text));
         if (!text.substr(0, equals).ends_with("_byte_rate") && text.find('B', equals) != text.npos)
-            return usage_error(fmt::format("{} is a plain number, not bytes.", text.substr(0, equals)));
-        changes[text.substr(0, equals)] = *value;
+            return invalid(fmt::format("{} is a plain number, not bytes.", text.substr(0, equals)));
+        change.changes[text.substr(0, equals)] = *value;
     }
-    return change_quota(call, owner, changes);
+    return change;
 }
-
-int quota_unset(const Invocation& call) {
-    const auto owner = parse_quota_entity(call);
-    if (owner.empty()) return exit_usage;
-    std::map<std::string, std::optional<double>> changes;
-    for (const std::string& key : call.arguments) changes[key] = std::nullopt;
-    std::vector<std::string> names;
-    for (const auto& [type, name] : owner) names.push_back(name.value_or("default"));
-    if (!confirm_in_production(call,
-                               fmt::format("Remove {} from the quotas of {}?",
-                                           fmt::join(call.arguments, ", "), quota_entity_label(owner)),
-                               std::move(names)))
-        return exit_failed;
-    return change_quota(call, owner, changes);
-}
-
-} // namespace
 
 // clang-format off
 Commands quota_commands() {
@@ -114,10 +106,10 @@ Commands quota_commands() {
     return {
         {section::kafka, "quota list", "", "List client quotas", Target::brokers, quota_list, {output_option},
          "  ripariumctl quota ls"},
-        {section::kafka, "quota set", "LIMIT=VALUE...", "Set per-broker client quotas", Target::brokers, quota_set,
+        {section::kafka, "quota set", "LIMIT=VALUE...", "Set per-broker client quotas", Target::brokers, change_quota,
          {user, client, ip},
          "LIMIT is producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate or, with --ip, connection_creation_rate.\n  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
-        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, quota_unset, {user, client, ip, confirm_option},
+        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, change_quota, {user, client, ip, confirm_option},
          "  ripariumctl quota unset --client-id billing producer_byte_rate"},
     };
 }

@@ -2,7 +2,6 @@
 
 #include "api/analysis/internal.h"
 #include "api/json_names.h"
-#include "app/ctl/commands/client_health_text.h"
 #include "kafka/capture/rules.h"
 
 #include <fmt/format.h>
@@ -21,6 +20,15 @@ std::string timeline_label(const api::FaultRow& fault) {
     std::ranges::replace(kind, '_', ' ');
     return fault.node ? fmt::format("{} {}: {}", api::json_name(fault.node->kind), fault.node->id, kind)
                       : kind;
+}
+
+/// Applications tolerate denied admin requests, and reconnect after an expired session.
+bool blocks_records(const api::AccessRefused& denial) {
+    using enum api::Operation;
+    if (!denial.operation)
+        return !denial.client_id.empty() && denial.cause != api::RefusalCause::login_expired;
+    return denial.operation == read || denial.operation == write || denial.operation == describe ||
+           denial.operation == idempotent_write;
 }
 
 } // namespace
@@ -47,7 +55,10 @@ bool ClusterObserver::poll(bool now) {
     for (const api::TopicTraffic& it : traffic->traffic) record_traffic(it);
     for (const api::RuleStatus& rule : rules->rules) rules_[rule.key] = rule;
     for (const api::Event& event : session_.take_events(false)) record_event(event);
-    if (has_worked_since(denied_at_)) evidence_.denial.clear();
+    // Fetches go on after a denied commit or write, so they only show that a login works again.
+    if (evidence_.denial && has_worked_since(denied_at_) &&
+        (!evidence_.denial->operation || !topics_.output.empty()))
+        evidence_.denial.reset();
     record_faults();
     record_losses();
     if (now || polled_at_ >= sampled_at_ + 1) take_sample();
@@ -67,11 +78,12 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
         std::ranges::count(topics_.other_clients, traffic.client_id) > 0)
         evidence_.other_writer = traffic.client_id;
     if (traffic.records_rate <= 0 || !is_application(traffic.client_id)) return;
+    evidence_.client_ids.insert(traffic.client_id);
     const bool reads = !traffic.produced && (topics_.input.empty() || traffic.topic == topics_.input);
     if (topics_.output.empty() ? reads || topics_.input.empty()
                                : traffic.produced && traffic.topic == topics_.output) {
+        if (!std::exchange(has_worked_, true)) evidence_.denial.reset();
         is_working_ = true;
-        if (evidence_.client_ids.size() < 20) evidence_.client_ids.insert(traffic.client_id);
         evidence_.only_fetched &= !traffic.produced;
     }
     if (reads || main_traffic_.client_id.empty()) main_traffic_ = traffic;
@@ -99,8 +111,10 @@ void ClusterObserver::record_event(const api::Event& event) {
         it && topics_by_group_.contains(it->group))
         evidence_.rebalances[it->group].push_back(polled_at_);
     const auto* denial = std::get_if<api::AccessRefused>(&event.body);
-    if (!denial || denial->client_id.empty() || !is_application(denial->client_id)) return;
-    evidence_.denial = fmt::format("The client {} {}", denial->client_id, client_denial_text(*denial));
+    if (!denial || !blocks_records(*denial) || !is_application(denial->client_id)) return;
+    // Once the application has worked, a client that never moved a record is probably somebody else's.
+    if (has_worked_ && !evidence_.client_ids.contains(denial->client_id)) return;
+    evidence_.denial = *denial;
     denied_at_ = polled_at_;
 }
 

@@ -60,7 +60,7 @@ private:
     base::Instant start_ = std::chrono::steady_clock::now();
     api::RowStore rows_at_start_;
     double polled_at_ = -1, sampled_at_ = 0, denied_at_ = 0;
-    bool is_working_ = false, is_running_ = true;
+    bool is_working_ = false, has_worked_ = false, is_running_ = true;
     api::TopicTraffic main_traffic_;
     std::map<std::string, std::set<std::string>> topics_by_group_;
     std::map<api::FaultKey, std::size_t> open_faults_; ///< Indexes in the result.

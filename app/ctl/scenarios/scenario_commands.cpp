@@ -52,7 +52,7 @@ base::Result<> add_default_load(const Invocation& call, Scenario& scenario) {
                                      .rate = *rate,
                                      .keys = 100,
                                      .value_subject = call.value("--value-subject").value_or("")};
-    scenario.load.emplace().push_back({"scenario-producer", producer});
+    scenario.load.emplace().push_back({default_producer_name, producer});
     if (is_demonstration)
         scenario.load->push_back(
             {"scenario-consumer", api::ConsumerPlan{"scenario-consumer", {producer.topic}}});

@@ -3,6 +3,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/session_commands.h"
+#include "app/ctl/commands/quota.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/scenarios/cluster_observer.h"
 #include "app/ctl/scenarios/report.h"
@@ -67,6 +68,7 @@ private:
     void end_load(bool only_producers);
     const std::string& main_topic() const { return topics_.output.empty() ? topics_.input : topics_.output; }
     bool has_committed(const PartitionOffsets& input);
+    base::Result<> check_leftovers();
     base::Result<> warm_up();
     base::Result<> start_audit(std::int64_t earlier_surplus, base::Duration limit);
     void define_variables();
@@ -74,6 +76,7 @@ private:
     base::Result<std::string> take_step(const ScenarioStep& step);
     base::Result<std::string> control_application(const ScenarioStep& step);
     base::Result<std::string> change_quotas(const ScenarioStep& step);
+    base::Result<> restore_quotas();
     base::Result<> heal();
     base::Result<> wait_for_recovery();
     base::Result<> audit_delivery();
@@ -175,15 +178,26 @@ bool ScenarioRun::has_committed(const PartitionOffsets& input) {
     return offset_sum(input) == 0 || observer_.seconds() > *working_since_ + first_commit_seconds;
 }
 
-/// Earlier records are not checked, because the application may start at the end of its input. It must first
-/// get past those of earlier runs, which can have the same IDs.
-base::Result<> ScenarioRun::warm_up() {
+/// A killed run leaves its faults, its load and its quotas. Only the quotas are known not to be the user's.
+base::Result<> ScenarioRun::check_leftovers() {
     if (!session_.rows().faults.empty() || session_.rows().cluster.maintenance)
         return invalid_run(
             "The cluster already has a fault or a rolling restart. Run 'ripariumctl heal', or wait for it.");
+    for (const auto& [key, row] : session_.rows().load_generators)
+        if (row.name == default_producer_name && !api::has_ended(row.state))
+            return invalid_run(fmt::format("The load of another scenario is still running. If that run was "
+                                           "killed, run 'ripariumctl load-generator stop {}'.",
+                                           row.name));
     const auto quotas = read_quota_values(session_);
     if (!quotas) return quotas.error();
-    replaced_quotas_ = local::load_replaced_quotas(data_dir_, *quotas); // A killed run leaves them.
+    replaced_quotas_ = local::load_replaced_quotas(data_dir_, *quotas);
+    return restore_quotas();
+}
+
+/// Earlier records are not checked, because the application may start at the end of its input. It must first
+/// get past those of earlier runs, which can have the same IDs.
+base::Result<> ScenarioRun::warm_up() {
+    if (const auto clean = check_leftovers(); !clean) return clean;
     const auto backlog = reader_.record_ends(topics_.input);
     if (!backlog) return backlog.error();
     const bool has_old_traffic =
@@ -199,11 +213,11 @@ base::Result<> ScenarioRun::warm_up() {
             return (has_old_traffic ? observer_.has_worked_since(0) : observer_.is_working()) &&
                    has_committed(*backlog);
         })) {
-        const std::string output = application_ ? last_lines(application_->output()) : "";
+        const std::string output =
+            denial_line(evidence_) + (application_ ? last_lines(application_->output()) : "");
         if (!evidence_.unexpected_end.empty())
             return invalid_run(fmt::format("The application {} before the first step.\n{}",
                                            evidence_.unexpected_end, output));
-        if (!evidence_.denial.empty()) return invalid_run(evidence_.denial + '\n' + output);
         if (observer_.clients().empty() && !topics_.other_clients.empty())
             return invalid_run(fmt::format("The application never connected, or it shares its client.id with "
                                            "a client that was already there: {}.\n{}",
@@ -328,22 +342,33 @@ base::Result<std::string> ScenarioRun::take_step(const ScenarioStep& step) {
     return done;
 }
 
-/// Remembers what the step replaces. The broker that describes the quotas can be a moment behind.
+/// Saves what the step replaces before it runs, so that a kill at any moment loses nothing.
 base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
-    auto before = read_quota_values(session_);
-    if (!before) return before.error();
-    const auto done = steps_.run(step);
-    auto after = read_quota_values(session_);
-    for (int i = 0; i < 40 && (!after || *after == *before); ++i, after = read_quota_values(session_))
-        std::this_thread::sleep_for(50ms);
-    if (!after) return after.error();
-    for (const auto& [key, value] : *after) before->try_emplace(key);
-    for (const auto& [key, value] : *before)
-        if (const auto now = (*after)[key]; now != value)
-            replaced_quotas_.insert({key, {value, now}}).first->second.replacement = now;
+    const std::vector<std::string> words = steps_.expanded_words(step);
+    const auto call = parse_step_command(words);
+    if (!call || (call->command_name != "quota set" && call->command_name != "quota unset"))
+        return steps_.run(step);
+    const auto change = parse_quota_change(*call);
+    if (!change) return steps_.run(step);
+    auto current = read_quota_values(session_);
+    if (!current) return current.error();
+    for (const auto& [name, value] : change->changes) {
+        const std::pair key(change->owner, name);
+        replaced_quotas_.insert({key, {(*current)[key], {}}}).first->second.replacements.push_back(value);
+    }
     if (const auto saved = local::save_replaced_quotas(data_dir_, replaced_quotas_); !saved)
         return saved.error();
-    return done;
+    return steps_.run(step);
+}
+
+base::Result<> ScenarioRun::restore_quotas() {
+    for (const auto& [key, quota] : replaced_quotas_) {
+        const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, quota.former}}});
+        // An invalid key or entity was never set.
+        if (!restored && restored.error().code != kafka::ErrorCode::invalid_request) return restored.error();
+    }
+    replaced_quotas_.clear();
+    return local::save_replaced_quotas(data_dir_, {});
 }
 
 base::Result<std::string> ScenarioRun::control_application(const ScenarioStep& step) {
@@ -354,7 +379,10 @@ base::Result<std::string> ScenarioRun::control_application(const ScenarioStep& s
                                [&] { return observer_.has_worked_since(start); })) {
             if (!goes_on()) return invalid_run("It was stopped.");
             evidence_.stalled_step = step.name;
-            evidence_.is_connected = !observer_.clients().empty();
+            const std::vector<api::Client> clients = observer_.clients();
+            evidence_.is_connected = !clients.empty();
+            evidence_.is_throttled =
+                std::ranges::any_of(clients, [](const auto& it) { return it.throttle_ms > 0; });
         }
         evidence_.was_awaited = true;
         if (!evidence_.stalled_step.empty()) return invalid_run("The application processed no record.");
@@ -387,11 +415,7 @@ base::Result<> ScenarioRun::heal() {
     if (observer_.poll(true) && session_.rows().cluster.maintenance)
         (void)session_.request(api::StopMaintenance{});
     const auto lifted = session_.request(api::LiftAllFaults{});
-    for (const auto& [key, quota] : replaced_quotas_)
-        if (const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, quota.former}}});
-            !restored)
-            return restored.error();
-    if (const auto saved = local::save_replaced_quotas(data_dir_, {}); !saved) return saved;
+    if (const auto restored = restore_quotas(); !restored) return restored;
     if (!lifted) return lifted.error();
     return {};
 }

@@ -8,6 +8,9 @@
 
 namespace ctl {
 
+/// The load generator of a scenario that declares no load.
+inline constexpr const char* default_producer_name = "scenario-producer";
+
 /// `application` is null without a command. It is started if needed, and keeps running afterwards.
 /// REQUIRES: `session` has rows, export_cluster_variables() was called, and the scenario's load is set.
 ScenarioResult run_scenario(const Invocation& call, const Scenario& scenario, BlockingSession& session,

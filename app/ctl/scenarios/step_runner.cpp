@@ -117,15 +117,20 @@ std::string StepRunner::empty_variable(const ScenarioStep& step) const {
     return {};
 }
 
+std::vector<std::string> StepRunner::expanded_words(const ScenarioStep& step) const {
+    std::vector<std::string> words = step.words;
+    for (std::string& word : words)
+        if (const auto found = variables_.find(value_part(word)); found != variables_.end())
+            word.replace(word.size() - found->first.size(), word.npos, found->second);
+    return words;
+}
+
 base::Result<base::CommandLine> StepRunner::command_of(const ScenarioStep& step) const {
     base::CommandLine command = context_;
     if (!step.folder.empty()) command.folder = step.folder;
     command.arguments = {"/bin/sh", "-ec", step.command};
     if (step.kind != ScenarioStep::Kind::run) return command;
-    std::vector<std::string> words = step.words;
-    for (std::string& word : words)
-        if (const auto found = variables_.find(value_part(word)); found != variables_.end())
-            word.replace(word.size() - found->first.size(), word.npos, found->second);
+    const std::vector<std::string> words = expanded_words(step);
     const auto call = parse_step_command(words); // A variable's value could be an option.
     if (!call) return call.error();
     command.arguments = {program_, "--data-dir", data_dir_};

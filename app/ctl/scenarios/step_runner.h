@@ -28,6 +28,8 @@ public:
     void define(const std::string& name, const std::string& value);
     /// Returns the first variable in the step that is defined as empty, if there is one.
     std::string empty_variable(const ScenarioStep& step) const;
+    /// The words of a `run` step with the values of its variables.
+    std::vector<std::string> expanded_words(const ScenarioStep& step) const;
 
     /// Returns the value of `show`, or the output of a command without a filter. REQUIRES: not an `app` step.
     base::Result<std::string> run(const ScenarioStep& step);

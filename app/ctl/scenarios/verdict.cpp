@@ -1,9 +1,11 @@
 #include "app/ctl/scenarios/verdict.h"
 
+#include "app/ctl/commands/client_health_text.h"
 #include "app/ctl/output.h"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 // This marks the texts that the window translates, for lupdate. The command line does not use Qt.
 #define QT_TRANSLATE_NOOP(context, text) text
@@ -57,9 +59,15 @@ CheckResult check_alive(const ScenarioEvidence& seen) {
 CheckResult check_progress(const ScenarioEvidence& seen) {
     const CheckResult check{"progress",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "The application keeps working")};
-    if (seen.stalled_step.empty()) return check;
+    if (seen.stalled_step.empty())
+        return concluded(check, ScenarioState::passed,
+                         fmt::format("client.id: {:.500}", fmt::to_string(fmt::join(seen.client_ids, ", "))));
     const char* advice =
         !seen.bad_record.empty() ? bad_record_advice
+        : seen.is_throttled
+            ? QT_TRANSLATE_NOOP("ui::ScenarioText",
+                                "It is still throttled, because one request far exceeded a quota. Lower "
+                                "fetch.max.bytes or batch.size, or raise --recovery-timeout.")
         : !seen.is_connected
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
                                 "It is connected to no live broker, so it probably knows only the failed "
@@ -198,7 +206,28 @@ CheckResult check_rebalances(const ScenarioEvidence& seen, std::int64_t limit) {
     return check;
 }
 
+/// A denial explains why the application has stopped better than the general advice does.
+CheckResult with_denial(CheckResult check, const ScenarioEvidence& seen) {
+    if (check.state != ScenarioState::failed || !seen.denial) return check;
+    check.detail.insert(0, denial_line(seen));
+    if (seen.bad_record.empty())
+        check.advice =
+            seen.denial->operation
+                ? QT_TRANSLATE_NOOP(
+                      "ui::ScenarioText",
+                      "The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.")
+                : QT_TRANSLATE_NOOP("ui::ScenarioText", "The cluster refused its login. Fetch a fresh token "
+                                                        "or password for each login, not only at the start.");
+    return check;
+}
+
 } // namespace
+
+std::string denial_line(const ScenarioEvidence& evidence) {
+    if (!evidence.denial) return {};
+    return fmt::format("The client {} {}\n", evidence.denial->client_id,
+                       client_denial_text(*evidence.denial));
+}
 
 const char* state_name(ScenarioState state) {
     return std::array{"skipped", "passed", "invalid", "failed"}.at(static_cast<std::size_t>(state));
@@ -207,9 +236,9 @@ const char* state_name(ScenarioState state) {
 std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const ScenarioEvidence& evidence) {
     const ScenarioChecks& checks = scenario.checks;
     std::vector<CheckResult> results;
-    if (checks.alive) results.push_back(check_alive(evidence));
-    if (evidence.was_awaited) results.push_back(check_progress(evidence));
-    if (checks.lag) results.push_back(check_lag(evidence));
+    if (checks.alive) results.push_back(with_denial(check_alive(evidence), evidence));
+    if (evidence.was_awaited) results.push_back(with_denial(check_progress(evidence), evidence));
+    if (checks.lag) results.push_back(with_denial(check_lag(evidence), evidence));
     if (checks.no_loss) results.push_back(check_loss(evidence));
     if (checks.delivery != DeliveryGuarantee::none) results.push_back(check_delivery(scenario, evidence));
     if (checks.order && evidence.delivery && !scenario.topics.input.empty())

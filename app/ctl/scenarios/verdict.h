@@ -2,6 +2,7 @@
 // What was observed during a scenario, and the checks that turn it into a verdict with advice. Pure; any
 // thread. Times are seconds since the scenario began.
 
+#include "api/events/security_events.h"
 #include "app/ctl/scenarios/delivery_audit.h"
 #include "app/ctl/scenarios/scenario.h"
 
@@ -21,12 +22,13 @@ struct ScenarioEvidence {
     std::string unexpected_end, last_output;
     bool only_fetched = true;         ///< Whether no write counted as work of the application.
     std::string other_writer;         ///< The ID of another client that wrote to the output topic.
-    std::set<std::string> client_ids; ///< Those whose traffic counted as work of the application.
+    std::set<std::string> client_ids; ///< Those of the application that moved records.
     /// The last failed login or denied request of the application, unless it has worked since.
-    std::string denial;
+    std::optional<api::AccessRefused> denial;
     bool was_awaited = false;
     std::string stalled_step; ///< The `app: await` step that timed out.
     bool is_connected = true; ///< Whether the application had a connection at that time.
+    bool is_throttled = false;
 
     std::optional<std::int64_t> final_lag; ///< Unset without a consumer group.
     double recovery_seconds = 0;
@@ -75,6 +77,8 @@ struct ScenarioResult {
     std::vector<Fault> faults;
 };
 
+/// Describes the denial in one line with its line break. Empty without one.
+std::string denial_line(const ScenarioEvidence& evidence);
 /// Evaluates the checks that the scenario has turned on, except its commands.
 std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const ScenarioEvidence& evidence);
 /// Says why the checks could not tell a working application from a hung one. Empty if they could.

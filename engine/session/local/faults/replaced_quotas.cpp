@@ -12,7 +12,7 @@ namespace local {
 namespace {
 
 using QuotaList =
-    std::vector<std::tuple<QuotaValues::key_type, std::optional<double>, std::optional<double>>>;
+    std::vector<std::tuple<QuotaValues::key_type, std::optional<double>, std::vector<std::optional<double>>>>;
 
 void restore_next_quota(ClusterContext& cluster, ReplacedQuotas rest, const std::function<void()>& done) {
     if (rest.empty()) {
@@ -51,10 +51,11 @@ ReplacedQuotas load_replaced_quotas(const std::filesystem::path& data_dir, Quota
         return {};
     }
     ReplacedQuotas quotas;
-    for (const auto& [key, former, replacement] : *list)
-        // Boost.JSON does not read every double back exactly.
-        if (std::abs(current[key].value_or(-1) - replacement.value_or(-1)) < 1e-6)
-            quotas[key] = {former, replacement};
+    for (const auto& [key, former, replacements] : *list)
+        for (const std::optional<double>& replacement : replacements)
+            // Boost.JSON does not read every double back exactly.
+            if (std::abs(current[key].value_or(-1) - replacement.value_or(-1)) < 1e-6)
+                quotas[key] = {former, replacements};
     return quotas;
 }
 
@@ -62,7 +63,7 @@ base::Result<> save_replaced_quotas(const std::filesystem::path& data_dir, const
     const std::filesystem::path path = data_dir / replaced_quotas_file;
     if (std::error_code error; quotas.empty() && (remove(path, error) || !error)) return {};
     QuotaList list;
-    for (const auto& [key, quota] : quotas) list.emplace_back(key, quota.former, quota.replacement);
+    for (const auto& [key, quota] : quotas) list.emplace_back(key, quota.former, quota.replacements);
     return storage::write_private_file(path, boost::json::serialize(boost::json::value_from(list)));
 }
 

@@ -20,7 +20,9 @@ using QuotaValues = std::map<std::pair<api::ClientQuotaEntity, std::string>, std
 QuotaValues quota_values(const api::QuotasResponse& response);
 
 struct ReplacedQuota {
-    std::optional<double> former, replacement;
+    std::optional<double> former;
+    std::vector<std::optional<double>>
+        replacements; ///< The values of the scenario, saved before it sets them.
 };
 using ReplacedQuotas = std::map<QuotaValues::key_type, ReplacedQuota>;
 
