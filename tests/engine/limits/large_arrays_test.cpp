@@ -25,6 +25,11 @@ using namespace test_support;
 namespace {
 
 const bool full_size = qEnvironmentVariableIsSet("RIPARIUM_FULL_SIZE");
+#ifdef __SANITIZE_THREAD__
+constexpr std::size_t default_array_size = 1000; // TSan measures no costs, and is over 30 times slower.
+#else
+constexpr std::size_t default_array_size = 10'000;
+#endif
 
 struct Sample {
     std::int16_t key;
@@ -116,7 +121,7 @@ public:
     /// Returns the limit violations for one array field, or an empty result if there are none.
     std::string check(const Sample& sample, const std::string& path, bool distinct) {
         const std::size_t limit = node::request_limits(sample.key).max_elements - 10;
-        const std::size_t large = full_size ? limit : std::min<std::size_t>(limit, 10'000);
+        const std::size_t large = full_size ? limit : std::min(limit, default_array_size);
         const bool large_rows = apis_with_large_rows.contains(wire::api_name(sample.key));
         // The controller rejects more than 10,000 changes, so the cost of its APIs does not grow beyond that.
         const bool capped = limit <= 50'000;
