@@ -37,7 +37,7 @@ Supervisor::Supervisor(support::Monkey& monkey, QString folder)
         qFatal("%s", saved.error().detail.c_str());
     ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
     openWindow();
-    second_.start();
+    clock_.start();
 }
 
 Supervisor::~Supervisor() {
@@ -61,9 +61,8 @@ void Supervisor::openWindow() {
 }
 
 void Supervisor::poll() {
-    if (second_.elapsed() < 1'000) return;
-    second_.start();
-    ++seconds_;
+    previousSeconds_ = std::exchange(seconds_, static_cast<int>(clock_.elapsed() / 1000));
+    if (!isDue(1)) return;
     if (!window_->isVisible()) return openWindow();
     if (window_->isMinimized()) window_->showNormal();
     keepOpen();
@@ -71,7 +70,7 @@ void Supervisor::poll() {
     if (!cluster || !cluster->isRunning()) return;
     keepLoad(*cluster);
     deleteSurplus(*cluster);
-    if (seconds_ % 20 == 0) injectOrLiftFaults(*cluster);
+    if (isDue(20)) injectOrLiftFaults(*cluster);
 }
 
 /// Keeps the soak cluster open and running, and periodically closes other clusters.
@@ -91,7 +90,7 @@ void Supervisor::keepOpen() {
         own->start();
         ++starts_;
     }
-    if (seconds_ % 10 != 0) return;
+    if (!isDue(10)) return;
     for (const auto& cluster : openClusters.clusters()) {
         const bool ours = cluster.get() == own;
         if (!ours && cluster->isRunning()) cluster->bridge().submit(api::StopCluster{});
@@ -101,7 +100,7 @@ void Supervisor::keepOpen() {
 }
 
 void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
-    if (seconds_ % 5 != 0) return;
+    if (!isDue(5)) return;
     const auto& topics = cluster.bridge().topics();
     std::size_t tooMany = topics.size() > max_topics ? topics.size() - max_topics : 0;
     for (const auto& [key, row] : topics) {
@@ -117,7 +116,7 @@ void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
 
 /// Alternates between injecting a fault and lifting all faults.
 void Supervisor::injectOrLiftFaults(ui::ClusterContext& cluster) {
-    if (seconds_ % 40 == 0) {
+    if (isDue(40)) {
         cluster.bridge().submit(api::LiftAllFaults{});
         // Random input may have locked out the load generator.
         const api::SecurityRow& security = cluster.bridge().cluster().security;
@@ -143,7 +142,7 @@ void Supervisor::injectOrLiftFaults(ui::ClusterContext& cluster) {
 void Supervisor::keepLoad(ui::ClusterContext& cluster) {
     const QString bootstrap = QString::fromStdString(cluster.bridge().cluster().bootstrap);
     // Random input may have deleted the load's topic. A new load process creates it again.
-    const bool stalls = seconds_ % 30 == 0 && std::exchange(seen_, acknowledged()) == acknowledged();
+    const bool stalls = isDue(30) && std::exchange(seen_, acknowledged()) == acknowledged();
     if (!stalls && load_ && load_->state() != QProcess::NotRunning && bootstrap == bootstrap_) {
         // The last output line holds the acknowledged and consumed counts.
         const QList<QByteArray> lines = load_->readAllStandardOutput().trimmed().split('\n');

@@ -25,6 +25,10 @@ public:
     QString summary() const;
 
 private:
+    /// Whether a period has ended since the last poll. On a slow machine, polls are several seconds apart.
+    bool isDue(int periodSeconds) const {
+        return seconds_ / periodSeconds > previousSeconds_ / periodSeconds;
+    }
     void openWindow();
     void keepOpen();
     void deleteSurplus(ui::ClusterContext& cluster);
@@ -38,8 +42,8 @@ private:
     std::unique_ptr<QProcess> load_;
     QString bootstrap_;
     std::string failure_; ///< The last start failure that was printed.
-    QElapsedTimer second_;
-    qint64 seconds_ = 0, acknowledged_ = 0, now_ = 0, seen_ = 0;
+    QElapsedTimer clock_;
+    qint64 seconds_ = 0, previousSeconds_ = 0, acknowledged_ = 0, now_ = 0, seen_ = 0;
     int windows_ = 0, starts_ = 0, faults_ = 0;
 };
 
