@@ -61,7 +61,7 @@ void Supervisor::openWindow() {
 }
 
 void Supervisor::poll() {
-    previousSeconds_ = std::exchange(seconds_, static_cast<int>(clock_.elapsed() / 1000));
+    previousSeconds_ = std::exchange(seconds_, clock_.elapsed() / 1000);
     if (!isDue(1)) return;
     if (!window_->isVisible()) return openWindow();
     if (window_->isMinimized()) window_->showNormal();
