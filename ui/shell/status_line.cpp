@@ -13,6 +13,7 @@
 
 #include <QCheckBox>
 #include <QDateTime>
+#include <QEvent>
 #include <QFile>
 #include <QLabel>
 #include <QStatusBar>

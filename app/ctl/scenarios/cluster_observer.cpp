@@ -4,6 +4,7 @@
 #include "api/json_names.h"
 #include "kafka/capture/rules.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace ctl {

@@ -6,6 +6,8 @@
 #include "kafka/iam/times.h"
 #include "session/local/security/secrets.h"
 
+#include <fmt/format.h>
+
 namespace gateway::msk_connect {
 
 api::ConnectProperties worker_environment(AwsGateway& gateway, const Connector& connector) {

@@ -4,6 +4,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/network_cache.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "kafka/iam/sigv4.h"
 
 #include <fmt/format.h>
 
