@@ -12,6 +12,7 @@
 #include "ui/features/scenarios/ctl_process.h"
 #include "ui/features/scenarios/recorded_faults.h"
 #include "ui/features/scenarios/scenario_text.h"
+#include "ui/shell/labs/lab_dock.h"
 #include "ui/shell/labs/lab_text.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
@@ -254,6 +255,21 @@ private slots:
         QVERIFY(press("labChoice") && shows("You were right") && press("labNext"));
         QVERIFY(shows("Correct answers: 1 of 1") && shows("Finished, 1 of 1 correct"));
         QVERIFY(window_->openClusters().clusters().empty());
+    }
+
+    void a_lab_can_be_left_while_its_card_is_resized() {
+        QVERIFY(startLab(write(u"resized.yaml"_s, small_lab)));
+        const QPointer<QWidget> card = ui::labDockOf(*window_);
+        QWindow* handle = window_->windowHandle();
+        const QPoint separator = card->mapTo(window_.get(), QPoint(-1, 200));
+        const int width = card->width();
+        QTest::mousePress(handle, Qt::LeftButton, {}, separator);
+        QTest::mouseMove(handle, separator + QPoint(5, 0));
+        QVERIFY(eventually([&] { return card->width() != width; }));
+        QVERIFY(press("labLeave") && eventually([&] { return !card; }));
+        QTest::mouseMove(handle, separator - QPoint(40, 0));
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, separator - QPoint(40, 0));
+        QVERIFY(eventually([&] { return window_->centralWidget()->width() == window_->width(); }));
     }
 
     void a_lab_ends_with_the_window_and_is_not_remembered() {

@@ -15,19 +15,30 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-class LabDock : public QDockWidget {
+/// The dock is only ever hidden, because Qt crashes if one is deleted while its separator is being dragged.
+QDockWidget& labDockFrame(MainWindow& window) {
+    auto* frame = window.findChild<QDockWidget*>(u"labDockFrame"_s, Qt::FindDirectChildrenOnly);
+    if (frame) return *frame;
+    frame = new QDockWidget(&window);
+    frame->setObjectName(u"labDockFrame"_s);
+    frame->setFeatures(QDockWidget::NoDockWidgetFeatures);
+    frame->setTitleBarWidget(new QWidget(frame));
+    frame->toggleViewAction()->setVisible(false);
+    window.addDockWidget(Qt::RightDockWidgetArea, frame);
+    return *frame;
+}
+
+class LabDock : public QWidget {
 public:
-    LabDock(MainWindow& window, CtlProcess& lab) : QDockWidget(&window), window_(window), lab_(lab) {
+    LabDock(MainWindow& window, CtlProcess& lab)
+        : QWidget(&labDockFrame(window)), window_(window), lab_(lab) {
         setObjectName(u"labDock"_s);
-        setFeatures(NoDockWidgetFeatures);
-        setTitleBarWidget(new QWidget(this));
-        toggleViewAction()->setVisible(false);
-        auto* margin = new QWidget(this);
-        auto* card = new LabCard(lab, [this] { leave(); }, margin);
+        auto* card = new LabCard(lab, [this] { leave(); }, this);
         card->setMinimumWidth(280);
-        beginColumn(margin)->addWidget(card);
-        margin->layout()->setContentsMargins(0, 8, 8, 8);
-        setWidget(margin);
+        beginColumn(this)->addWidget(card);
+        layout()->setContentsMargins(0, 8, 8, 8);
+        labDockFrame(window).setWidget(this);
+        parentWidget()->show();
         setFocusProxy(card);
         connect(&lab, &CtlProcess::eventAdded, this, &LabDock::apply);
         connect(&window.openClusters(), &OpenClusters::removing, this, [this](ClusterContext* cluster) {
@@ -90,7 +101,7 @@ private:
         disconnect(&lab_, nullptr, this, nullptr);
         closeCluster();
         lab_.stop();
-        hide();
+        parentWidget()->hide();
         deleteLater();
     }
 
@@ -107,17 +118,17 @@ void showLabDock(MainWindow& window) {
     CtlProcess& lab = CtlProcess::of(window.openClusters());
     if (!lab.isRunning()) return;
     delete labDockOf(window);
-    auto* dock = new LabDock(window, lab);
+    new LabDock(window, lab);
     constexpr int width_for_pages = 1060, card_width = 300, max_card_width = 440;
     const int wanted = std::min(width_for_pages + card_width, window.screen()->availableSize().width());
     if (window.width() < wanted) window.resize(wanted, window.height());
-    window.addDockWidget(Qt::RightDockWidgetArea, dock);
-    window.resizeDocks({dock}, {std::clamp(window.width() - width_for_pages, card_width, max_card_width)},
+    window.resizeDocks({&labDockFrame(window)},
+                       {std::clamp(window.width() - width_for_pages, card_width, max_card_width)},
                        Qt::Horizontal);
 }
 
 QWidget* labDockOf(const MainWindow& window) {
-    return window.findChild<QWidget*>(u"labDock"_s, Qt::FindDirectChildrenOnly);
+    return window.findChild<QWidget*>(u"labDock"_s);
 }
 
 } // namespace ui
