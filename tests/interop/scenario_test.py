@@ -90,6 +90,13 @@ class Checks(ScenarioCase):
         self.assertIn('fresh token or password', check['advice'])
         self.assertIn('rdkafka fails to authenticate', check['detail'])
 
+    def test_an_acl_or_a_quota_is_named_as_the_cause_of_a_stall(self):
+        command = 'while sleep 0.2; do seq 1000; done | kcat -b $KAFKA_BOOTSTRAP_SERVERS -Pt invoices -p 0'
+        for step, advice in (('acl deny --principal User:* --operation write --topic invoices', 'Allow it in the ACLs'),
+                             ('quota set --client-id rdkafka producer_byte_rate=1', 'still throttled')):
+            name = self.file([{'run': step}, {'wait': '2s'}, {'app': 'await', 'timeout': '1s'}])
+            self.assertIn(advice, self.run_scenario(name, *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']['advice'])
+
     def test_the_refused_login_of_another_client_is_not_taken_for_the_cause(self):
         other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
         steps = [{'background': other}, *MISBEHAVE, {'app': 'await', 'timeout': '1s'}]
@@ -163,6 +170,9 @@ class RunningCluster(ScenarioCase):
     def listing(self, *words):
         return json.loads(ripariumctl(*words, '-d', self.data, '-o', 'json'))
 
+    def limits(self):
+        return re.findall(r"(\w+_(?:rate|percentage))': (\d+)", str(self.listing('quota', 'list')))
+
     def test_ctrl_c_heals_restores_quotas_and_writes_the_report(self):
         ripariumctl('quota', 'set', '--client-id', 'mine', 'producer_byte_rate=5000', '-d', self.data)
         quotas = self.listing('quota', 'list')
@@ -208,7 +218,33 @@ class RunningCluster(ScenarioCase):
             self.run_scenario(self.file([{'wait': '1s'}]), '--data-dir', self.data, code=0)
             kill_a_run_and_change_its_quota('second')
         with Server('--data-dir', self.data):
-            until_equal(lambda: re.findall(r"(\w+_rate)': (\d+)", str(self.listing('quota', 'list'))), 2 * [('producer_byte_rate', '7000')])
+            until_equal(self.limits, 2 * [('producer_byte_rate', '7000')])
+
+    def test_a_quota_that_the_user_changes_during_a_run_keeps_that_value(self):
+        steps = [{'run': 'quota set --client-id a producer_byte_rate=11 consumer_byte_rate=11 request_percentage=12.3'},
+                 {'shell': 'ripariumctl quota set --client-id a producer_byte_rate=700 consumer_byte_rate=800'},
+                 {'shell': 'ripariumctl quota list | grep 700', 'until': 'success'}, {'run': 'quota set --client-id a consumer_byte_rate=12'}]
+        self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=0)
+        until_equal(self.limits, [('consumer_byte_rate', '800'), ('producer_byte_rate', '700')])
+
+    def test_a_start_restores_neither_an_invalid_quota_nor_one_that_the_document_declares(self):
+        self.data = str(self.folder / 'kept')
+        document = self.folder / 'cluster.yaml'
+        document.write_text('name: shop\npreset: ha\nquotas: [{client_id: b, producer_byte_rate: 11}]')
+        with Server(document, '--data-dir', self.data) as server:
+            server.ctl('quota', 'set', '--client-id', 'b', 'consumer_byte_rate=11')
+        # The file of a run that was killed during a step with an invalid entity: [[entity, key], former value, replacements].
+        left = [[[{'client-id': 'a', 'ip': '::1'}, 'producer_byte_rate'], None, [None]],
+                *([[{'client-id': 'b'}, f'{it}_byte_rate'], 700, [11]] for it in ('producer', 'consumer'))]
+        saved = self.folder / 'kept/replaced-quotas.json'
+        saved.write_text(json.dumps(left))
+        saved.chmod(0o644)
+        with Server(document, '--data-dir', self.data) as server:
+            until(lambda: 'chmod 600' in server.stderr(), 'the start says why it keeps the file')
+        saved.chmod(0o600)
+        with Server(document, '--data-dir', self.data):
+            self.assertFalse(saved.exists())
+            until_equal(self.limits, [('consumer_byte_rate', '700'), ('producer_byte_rate', '11')])
 
     def test_the_load_of_a_killed_run_is_named(self):
         ripariumctl('load-generator', 'produce', 'orders', '--name', 'scenario-producer', '-d', self.data)

@@ -41,7 +41,7 @@ std::int64_t offset_sum(const PartitionOffsets& offsets) {
 base::Result<local::QuotaValues> read_quota_values(BlockingSession& session) {
     const auto response = session.request<api::QuotasResponse>(api::DescribeQuotas{});
     if (!response) return response.error();
-    return local::quota_values(*response);
+    return local::quota_values(response->quotas);
 }
 
 class ScenarioRun {
@@ -188,9 +188,9 @@ base::Result<> ScenarioRun::check_leftovers() {
             return invalid_run(fmt::format("The load of another scenario is still running. If that run was "
                                            "killed, run 'ripariumctl load-generator stop {}'.",
                                            row.name));
-    const auto quotas = read_quota_values(session_);
-    if (!quotas) return quotas.error();
-    replaced_quotas_ = local::load_replaced_quotas(data_dir_, *quotas);
+    const auto left = local::load_replaced_quotas(data_dir_);
+    if (!left) return left.error();
+    replaced_quotas_ = *left;
     return restore_quotas();
 }
 
@@ -352,6 +352,7 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
     if (!change) return steps_.run(step);
     auto current = read_quota_values(session_);
     if (!current) return current.error();
+    local::drop_changed_quotas(replaced_quotas_, *current);
     for (const auto& [name, value] : change->changes) {
         const std::pair key(change->owner, name);
         replaced_quotas_.insert({key, {(*current)[key], {}}}).first->second.replacements.push_back(value);
@@ -362,9 +363,12 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
 }
 
 base::Result<> ScenarioRun::restore_quotas() {
+    const auto current = replaced_quotas_.empty() ? local::QuotaValues() : read_quota_values(session_);
+    if (!current) return current.error();
+    local::drop_changed_quotas(replaced_quotas_, *current);
     for (const auto& [key, quota] : replaced_quotas_) {
         const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, quota.former}}});
-        // An invalid key or entity was never set.
+        // An invalid entity was never set.
         if (!restored && restored.error().code != kafka::ErrorCode::invalid_request) return restored.error();
     }
     replaced_quotas_.clear();

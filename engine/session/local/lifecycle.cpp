@@ -191,8 +191,7 @@ void Lifecycle::start_services() {
         if (!applied) return fail(applied.error());
         finish_start();
     };
-    // The document comes last, so that its quotas prevail.
-    restore_replaced_quotas(cluster_, [this, is_cancelled, finish] {
+    restore_replaced_quotas(cluster_, quota_values(document_.quotas()), [this, is_cancelled, finish] {
         if (!is_cancelled()) document_.apply(finish);
     });
 }

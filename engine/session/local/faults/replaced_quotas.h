@@ -17,21 +17,28 @@ inline constexpr const char* replaced_quotas_file = "replaced-quotas.json";
 
 /// By entity and key. An unset value means that there is no such quota.
 using QuotaValues = std::map<std::pair<api::ClientQuotaEntity, std::string>, std::optional<double>>;
-QuotaValues quota_values(const api::QuotasResponse& response);
+QuotaValues quota_values(const std::vector<api::Quota>& quotas);
 
 struct ReplacedQuota {
     std::optional<double> former;
-    std::vector<std::optional<double>>
-        replacements; ///< The values of the scenario, saved before it sets them.
+    /// The values of the scenario, saved before it sets them.
+    std::vector<std::optional<double>> replacements;
 };
 using ReplacedQuotas = std::map<QuotaValues::key_type, ReplacedQuota>;
 
-/// Omits the quotas that the user has changed since. Empty if the file is missing or damaged.
-ReplacedQuotas load_replaced_quotas(const std::filesystem::path& data_dir, QuotaValues current);
+/// Removes the quotas that somebody else has changed since, so that they keep their value. A quota with its
+/// former value stays, because `current` can come from a broker that has not loaded the replacement yet.
+void drop_changed_quotas(ReplacedQuotas& quotas, QuotaValues current);
+
+/// Empty if the file is missing or damaged. Fails if it cannot be read.
+base::Result<ReplacedQuotas> load_replaced_quotas(const std::filesystem::path& data_dir);
 /// Without quotas, it removes the file.
 base::Result<> save_replaced_quotas(const std::filesystem::path& data_dir, const ReplacedQuotas& quotas);
+/// A `declared` quota gets the document's value instead of its former one. Otherwise the document's plan,
+/// which can read a broker that still has the scenario's value, might find nothing to change.
 /// What fails is tried again at the next start. Calls `done` once, at once if there is no file.
 /// Thread: control. REQUIRES: the admin service is connected.
-void restore_replaced_quotas(ClusterContext& cluster, const std::function<void()>& done);
+void restore_replaced_quotas(ClusterContext& cluster, const QuotaValues& declared,
+                             const std::function<void()>& done);
 
 } // namespace local

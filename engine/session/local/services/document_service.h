@@ -17,6 +17,8 @@ public:
     base::Result<> prepare() override;
     /// Makes clients wait until apply() has succeeded.
     void on_opened() override { cluster_.network_rules->defers_clients = !resources_.locations.empty(); }
+    /// Empty once apply() has been called.
+    std::vector<api::Quota> quotas() const { return resources_.quotas.value_or(std::vector<api::Quota>()); }
     /// Calls `done` once, at once if nothing is declared. REQUIRES: the admin service is connected.
     void apply(std::function<void(const base::Result<>&)> done);
 
