@@ -10,6 +10,7 @@ import unittest
 
 from raw_client import first_connection
 from server import CTL, ROOT, Folder, Server, temporary_state_dir, run_cli
+from waiting import until
 
 os.environ.update(XDG_CONFIG_HOME=temporary_state_dir(), CHECKOUT_PASSWORD='hunter2-secret')
 for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR', 'RIPARIUM_CONTEXT'):
@@ -271,6 +272,11 @@ class Applying(DocumentTest):
         self.assertEqual(self.apply(smaller, '--prune')[0], ['update topic', 'delete topic', 'delete user', 'delete quota'] + ['delete acl'] * 2)
         self.ctl('compare', 'a.json', 'c.data')
         self.ctl('compare', 'a.json', 'nothing', code=2)
+
+    def test_a_dump_does_not_turn_a_quota_into_the_default_quota(self):
+        self.server.ctl('quota', 'set', '--client-id', '<default>', 'producer_byte_rate=44444')
+        until(lambda: 'left out' in self.ctl('dump', *self.cluster).stderr, 'the dump warns')
+        self.assertNotIn('44444', self.ctl('dump', *self.cluster).stdout)
 
     def test_concurrent_applies_seed_once(self):
         self.write('s.jsonl', ''.join(f'{{"n": {i}, "padding": "{"x" * 500}"}}\n' for i in range(5000)))

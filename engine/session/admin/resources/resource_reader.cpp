@@ -111,11 +111,16 @@ Awaitable<base::Result<>> read_quota_specs(client::ClusterClient& client, std::o
     const auto is_standard = [](const auto& part) {
         return part.first == "user" || part.first == "client-id" || part.first == "ip";
     };
+    const auto looks_like_default = [](const auto& part) { return part.second == api::default_quota_entity; };
     auto& specs = snapshot.resources.quotas.emplace();
     for (const client::Quota& quota : *quotas) {
         if (!std::ranges::all_of(quota.owner, is_standard))
             snapshot.warnings.push_back("A quota of an unknown kind was left out: " +
                                         api::quota_description(quota.owner));
+        else if (std::ranges::any_of(quota.owner, looks_like_default))
+            snapshot.warnings.push_back(
+                "A quota was left out, because in a file its name means the default quota: " +
+                api::quota_description(quota.owner));
         else if (!quota.limits.empty())
             specs.push_back(api::Quota{quota.owner, quota.limits});
     }
