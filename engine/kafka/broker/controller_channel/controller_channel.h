@@ -73,6 +73,8 @@ public:
 
     /// The committed metadata.
     const metadata::ClusterImage& image() const { return image_; }
+    /// The image contains the records before this offset.
+    base::Offset applied_offset() const { return applied_offset_; }
     /// The broker epoch, or -1 before the first registration.
     std::int64_t broker_epoch() const { return broker_epoch_; }
     /// Whether the image contains every record that was committed when this broker registered.

@@ -236,15 +236,10 @@ base::Result<> ResourceReconciler::check_applicable() const {
 }
 
 /// Polls each broker until it has every change, so that a client or a second apply sees them all. A broker
-/// that lags or cannot be read is no reason to fail, unless a start would then admit clients under its former
-/// ACLs.
+/// that lags or cannot be read is no reason to fail.
 Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
-    const bool is_required = command_.tolerate_drift && std::ranges::any_of(changes_, [](const auto& step) {
-                                 return step.type == api::ResourceType::acl && !is_kept(step);
-                             });
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(is_required ? 60 : 10);
-    const auto is_pending = [is_required](const api::ResourceChange& step) {
-        if (is_required && step.type != api::ResourceType::acl) return false; // The ACLs are written last.
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+    const auto is_pending = [](const api::ResourceChange& step) {
         const auto is_seed = [](const api::FieldChange& change) { return change.field == "seed"; };
         return step.action != PlanAction::keep &&
                (step.action != PlanAction::update || !std::ranges::all_of(step.fields, is_seed));
@@ -254,16 +249,11 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
     if (!brokers) co_return brokers.error();
     base::Duration pause = std::chrono::milliseconds(10);
     for (const client::Node& node : brokers->nodes)
-        while (is_required || std::chrono::steady_clock::now() < deadline) {
+        while (std::chrono::steady_clock::now() < deadline) {
             const auto seen = co_await read_resources(client_, &desired_, node.id);
-            if (!seen && !is_required) break;
-            const bool is_late = std::chrono::steady_clock::now() > deadline;
-            if (seen && std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
-                                             is_pending))
+            if (!seen || std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
+                                              is_pending))
                 break;
-            if (is_required && (is_late || is_cancelled_()))
-                co_return base::Error(base::ErrorCategory::aborted,
-                                      fmt::format("Broker {} has not loaded the new ACLs in time.", node.id));
             co_await pause_for(pause);
             pause += pause / 2;
         }
@@ -329,10 +319,7 @@ Awaitable<base::Result<>> ResourceReconciler::restore_passwords() {
         if (user.password.value_or("").empty() || std::ranges::none_of(*current_.resources.users, is_same))
             continue;
         const auto mechanism = static_cast<security::ScramMechanism>(user.mechanism);
-        // Only a changed iteration count shows that a broker no longer accepts the former password.
-        auto done = co_await client::set_password(client_, user.name, *user.password, mechanism,
-                                                  security::min_scram_iterations + 1);
-        if (done) done = co_await client::set_password(client_, user.name, *user.password, mechanism);
+        const auto done = co_await client::set_password(client_, user.name, *user.password, mechanism);
         if (done) continue;
         const std::string message =
             api::located_message(desired_, api::ResourceType::user, user.name, "password_env",

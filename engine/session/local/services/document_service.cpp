@@ -3,6 +3,7 @@
 #include "api/analysis/resource_diff.h"
 #include "api/documents/pipeline_specs.h"
 #include "base/log.h"
+#include "kafka/broker/broker.h"
 #include "kafka/metadata/configs/config_definition.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/iam_section.h"
@@ -58,6 +59,55 @@ void drop_unchanged_passwords(std::vector<api::UserSpec>& users, const ClusterSt
                 security::is_password_of(mechanism, stored, *user.password))
                 user.password.reset();
 }
+
+/// Waits until every broker, even a fenced one, has loaded the metadata that is committed now.
+class MetadataBarrier : public std::enable_shared_from_this<MetadataBarrier> {
+public:
+    MetadataBarrier(ClusterContext& cluster, NodeHost::Done done)
+        : cluster_(cluster), done_(std::move(done)) {
+        const api::Batch rows = cluster.state.rows();
+        for (const api::ControllerRow& row : rows.controllers)
+            offset_ = std::max(offset_, row.high_watermark);
+        for (const api::BrokerRow& row : rows.brokers) lagging_.insert(row.id);
+    }
+
+    void poll() {
+        if (cluster_.waits.closed()) return done_(cluster_stopped());
+        if (lagging_.empty()) return done_({});
+        const auto waited = interval * polls_++;
+        if (waited == std::chrono::seconds(1))
+            base::log::warn("cluster", "Clients wait until broker {} has the declared users and ACLs.",
+                            *lagging_.begin());
+        if (waited > node_start_timeout)
+            return done_(base::Error(
+                base::ErrorCategory::aborted,
+                fmt::format("Broker {} has not loaded the declared users and ACLs in time. Check its disk.",
+                            *lagging_.begin())));
+        for (NodeHost* host : cluster_.fleet->brokers())
+            if (lagging_.contains(host->ref().id))
+                host->inspect_broker(std::bind_front(&MetadataBarrier::inspect, shared_from_this()));
+        cluster_.waits.until([this] { return lagging_.empty(); }, interval,
+                             [self = shared_from_this()](bool) { self->poll(); });
+    }
+
+private:
+    static constexpr std::chrono::milliseconds interval{20};
+
+    /// Thread: the broker's.
+    void inspect(broker::Broker& broker) {
+        if (broker.channel().applied_offset().value < offset_) return;
+        cluster_.control.post([self = shared_from_this(), id = broker.config().id] {
+            self->lagging_.erase(id.value);
+            self->cluster_.waits.notify();
+        });
+    }
+
+    ClusterContext& cluster_;
+    NodeHost::Done done_;
+    std::int64_t offset_ = 0;
+    std::set<std::int32_t> lagging_;
+    int polls_ = 0;
+};
 
 } // namespace
 
@@ -119,14 +169,18 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     }
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
-    const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
-        base::Result<> result;
-        if (const auto* failed = body.get_if<api::Failed>()) result = base::Error(*failed);
+    const auto admit_clients = [this, done = std::move(done)](const base::Result<>& result) {
+        if (result) cluster_.network_rules->defers_clients = false;
+        // A failure closes the admin connection, whose callback this can be.
+        cluster_.control.post([done, result] { done(result); });
+    };
+    const bool controls_access = command.resources.users || command.resources.acls;
+    const auto finish = [this, admit_clients, controls_access](const api::ResponseBody& body) {
+        if (const auto* failed = body.get_if<api::Failed>()) return admit_clients(base::Error(*failed));
         if (const auto* plan = body.get_if<api::PlanResponse>(); plan && !cluster_.options.document.empty())
             log_applied_plan(*plan, cluster_.options.document);
-        if (result) cluster_.network_rules->defers_clients = false;
-        // A failure closes the admin connection, whose callback this is.
-        cluster_.control.post([done, result] { done(result); });
+        if (!controls_access) return admit_clients({});
+        std::make_shared<MetadataBarrier>(cluster_, admit_clients)->poll();
     };
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(finish), std::move(command));
 }
