@@ -21142,8 +21142,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Consumer có thể bị kẹt ở bản ghi lỗi. Hãy bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic, và commit cả offset của nó. Nếu consumer chậm hơn tải, hãy giảm --rate.</translation>
     </message>
     <message>
-        <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false.</source>
-        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false.</translation>
+        <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false. If all replicas can lose power at once, also set flush.messages=1.</source>
+        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false. Nếu mọi bản sao có thể mất điện cùng lúc, hãy đặt thêm flush.messages=1.</translation>
     </message>
     <message>
         <source>The application has not caught up. Fix its lag first.</source>

@@ -121,7 +121,8 @@ CheckResult check_loss(const ScenarioEvidence& seen) {
             ? acks_advice
             : QT_TRANSLATE_NOOP("ui::ScenarioText",
                                 "A replica that lacked them became the leader. Use a replication factor of "
-                                "3, min.insync.replicas=2 and unclean.leader.election.enable=false."),
+                                "3, min.insync.replicas=2 and unclean.leader.election.enable=false. If all "
+                                "replicas can lose power at once, also set flush.messages=1."),
         seen.first_missing);
 }
 
