@@ -97,9 +97,23 @@ class Checks(ScenarioCase):
             name = self.file([{'run': step}, {'wait': '2s'}, {'app': 'await', 'timeout': '1s'}])
             self.assertIn(advice, self.run_scenario(name, *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']['advice'])
 
+    def test_the_refused_login_of_a_restarted_application_with_a_new_client_id_is_named(self):
+        name = self.file([{'app': 'kill'}, {'run': 'user delete app --yes'}, {'wait': '1s'}, {'app': 'start'}, {'app': 'await', 'timeout': '1s'}])
+        command = 'while sleep 0.2; do echo 1 | kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X client.id=app-$$ -Pt invoices; done'
+        check = self.run_scenario(name, '--listeners', 'scram', *TOPICS[2:], '--', 'sh', '-c', command, code=1)['progress']
+        self.assertIn('fresh token or password', check['advice'])
+
+    def test_a_denial_that_has_ended_is_not_taken_for_the_cause(self):
+        acl = '--principal User:* --operation read --topic orders'
+        steps = [{'run': f'acl deny {acl}'}, {'shell': 'test -f denied', 'until': 'success'}, {'run': f'acl remove {acl} --yes'},
+                 *2 * [{'app': 'await'}], {'shell': 'touch end'}, {'wait': '1min'}]
+        command = 'until test -f end; do kcat -qb $KAFKA_BOOTSTRAP_SERVERS -Ct orders -c 1 || touch denied; sleep 0.2; done; exit 3'
+        self.assertNotIn('ACL', self.run_scenario(self.file(steps), *TOPICS[:2], '--', 'sh', '-c', command, code=1)['alive']['advice'])
+
     def test_the_refused_login_of_another_client_is_not_taken_for_the_cause(self):
         other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
-        steps = [{'background': other}, *MISBEHAVE, {'app': 'await', 'timeout': '1s'}]
+        steps = [{'background': other}, {'shell': 'ripariumctl events | grep password_wrong', 'until': 'success'},
+                 *MISBEHAVE, {'app': 'await', 'timeout': '1s'}]
         self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['progress']['advice'])
 
     def test_a_hung_application_and_its_children_are_ended(self):
@@ -242,9 +256,27 @@ class RunningCluster(ScenarioCase):
         with Server(document, '--data-dir', self.data) as server:
             until(lambda: 'chmod 600' in server.stderr(), 'the start says why it keeps the file')
         saved.chmod(0o600)
-        with Server(document, '--data-dir', self.data):
+        with Server(document, '--data-dir', self.data) as server:
             self.assertFalse(saved.exists())
+            until(lambda: '"producer_byte_rate" to 11 ' in server.stderr(), 'it never had another value')
             until_equal(self.limits, [('consumer_byte_rate', '700'), ('producer_byte_rate', '11')])
+
+    def test_a_dump_warns_of_temporary_quotas(self):
+        steps = [{'run': 'quota set --client-id a producer_byte_rate=11'},
+                 {'shell': 'ripariumctl dump -d $RIPARIUM_DATA_DIR 2>&1 | grep "temporary values"'}]
+        self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=0)
+
+    def test_a_consumer_of_the_load_that_cannot_join_makes_the_run_invalid(self):
+        ripariumctl('load-generator', 'consume', 'orders', '--group', 'g', '--session-timeout', '5min', '-d', self.data)
+        until(lambda: 'running' in str(self.listing('load-generator', 'list')), 'it has joined')
+        ripariumctl('load-generator', 'kill', 'consumer', '-d', self.data)
+        name = self.file([{'wait': '1s'}], load=[{'produce': 'orders'}, {'consume': 'orders', 'group': 'g'}])
+        self.run_scenario(name, '--data-dir', self.data, '--start-timeout', '8s', code=2)
+        self.assertIn('did not join', self.last['verdict']['reason'])
+
+    def test_a_second_run_is_refused(self):
+        steps = [{'shell': 'ripariumctl scenario run throttling -d $RIPARIUM_DATA_DIR --start-timeout 1ms 2>&1 | grep "Another scenario"'}]
+        self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=0)
 
     def test_the_load_of_a_killed_run_is_named(self):
         ripariumctl('load-generator', 'produce', 'orders', '--name', 'scenario-producer', '-d', self.data)

@@ -56,10 +56,8 @@ bool ClusterObserver::poll(bool now) {
     for (const api::TopicTraffic& it : traffic->traffic) record_traffic(it);
     for (const api::RuleStatus& rule : rules->rules) rules_[rule.key] = rule;
     for (const api::Event& event : session_.take_events(false)) record_event(event);
-    // Fetches go on after a denied commit or write, so they only show that a login works again.
-    if (evidence_.denial && has_worked_since(denied_at_) &&
-        (!evidence_.denial->operation || !topics_.output.empty()))
-        evidence_.denial.reset();
+    if (restarted_at_ && has_worked_since(*restarted_at_)) restarted_at_.reset();
+    if (evidence_.denial) expire_denial(traffic->traffic);
     record_faults();
     record_losses();
     if (now || polled_at_ >= sampled_at_ + 1) take_sample();
@@ -114,9 +112,29 @@ void ClusterObserver::record_event(const api::Event& event) {
     const auto* denial = std::get_if<api::AccessRefused>(&event.body);
     if (!denial || !blocks_records(*denial) || !is_application(denial->client_id)) return;
     // Once the application has worked, a client that never moved a record is probably somebody else's.
-    if (has_worked_ && !evidence_.client_ids.contains(denial->client_id)) return;
+    if (has_worked_ && !restarted_at_ && !evidence_.client_ids.contains(denial->client_id)) return;
     evidence_.denial = *denial;
     denied_at_ = polled_at_;
+}
+
+/// Fetches go on after a denied commit or write. So without an output, only progress on the denied topic or
+/// group shows that the application has recovered.
+void ClusterObserver::expire_denial(const std::vector<api::TopicTraffic>& traffic) {
+    const api::AccessRefused& denial = *evidence_.denial;
+    const std::string resource = denial.resource ? denial.resource->name : "";
+    const auto group = session_.rows().groups.find({resource});
+    const bool has_committed =
+        group != session_.rows().groups.end() &&
+        std::exchange(offsets_at_denial_, group->second.offsets) != group->second.offsets;
+    const auto uses_topic = [&](const api::TopicTraffic& it) {
+        return it.client_id == denial.client_id && it.topic == resource && it.records_rate > 0 &&
+               denial.operation != (it.produced ? api::Operation::read : api::Operation::write);
+    };
+    const bool is_of_group = denial.resource && denial.resource->kind == api::ResourceKind::group;
+    if (has_worked_since(denied_at_) &&
+        (!denial.operation || !topics_.output.empty() ||
+         (is_of_group ? has_committed : std::ranges::any_of(traffic, uses_topic))))
+        evidence_.denial.reset();
 }
 
 void ClusterObserver::record_faults() {

@@ -31,6 +31,8 @@ public:
     bool has_worked_since(double time) const {
         return is_working_ && std::chrono::duration<double>(polled_at_ - time) > traffic_delay;
     }
+    /// Reports that the application has a new process, whose client IDs can differ.
+    void on_restart() { restarted_at_ = seconds(); }
     /// The application's connected clients.
     std::vector<api::Client> clients();
     /// The application's reading of its input, or else any of its traffic.
@@ -49,6 +51,7 @@ private:
     bool is_application(const std::string& client_id) const;
     void record_traffic(const api::TopicTraffic& traffic);
     void record_event(const api::Event& event);
+    void expire_denial(const std::vector<api::TopicTraffic>& traffic);
     void record_faults();
     void record_losses();
     void take_sample();
@@ -61,6 +64,8 @@ private:
     api::RowStore rows_at_start_;
     double polled_at_ = -1, sampled_at_ = 0, denied_at_ = 0;
     bool is_working_ = false, has_worked_ = false, is_running_ = true;
+    std::optional<double> restarted_at_; ///< Unset once the new process works.
+    std::vector<api::GroupOffset> offsets_at_denial_;
     api::TopicTraffic main_traffic_;
     std::map<std::string, std::set<std::string>> topics_by_group_;
     std::map<api::FaultKey, std::size_t> open_faults_; ///< Indexes in the result.

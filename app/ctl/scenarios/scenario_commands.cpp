@@ -13,10 +13,13 @@
 #include "app/ctl/scenarios/step_runner.h"
 #include "app/ctl/table.h"
 #include "kafka/storage/disk/private_files.h"
+#include "services/components/jars/files.h"
 #include "session/local/security/approval_store.h"
 
 #include <boost/json.hpp>
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 namespace ctl {
@@ -204,6 +207,11 @@ int scenario_run(const Invocation& call) {
     const auto cluster =
         call.has("--data-dir") ? use_running_cluster(call) : start_scenario_cluster(call, *scenarios);
     if (!cluster) return report_invalid(cluster.error());
+    // A second run would heal the faults of the first, which could then pass.
+    const base::Descriptor lock = components::open_locked(cluster->data_dir, O_RDONLY, LOCK_EX | LOCK_NB);
+    if (!lock && errno == EWOULDBLOCK)
+        return report_invalid({base::ErrorCategory::aborted,
+                               "Another scenario is running on this cluster. Wait for it, or stop it."});
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::with,
                             std::chrono::seconds(90));
     if (const auto ready = require_topics(session, scenarios->front().topics, cluster->process != nullptr);

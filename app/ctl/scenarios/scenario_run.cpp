@@ -65,6 +65,7 @@ private:
     bool needs(Scenario::Need need) const { return std::ranges::count(scenario_.needs, need) > 0; }
     std::string unmet_need() const;
     base::Result<> start_load();
+    base::Result<> await_consumers(base::Duration limit);
     void end_load(bool only_producers);
     const std::string& main_topic() const { return topics_.output.empty() ? topics_.input : topics_.output; }
     bool has_committed(const PartitionOffsets& input);
@@ -144,6 +145,21 @@ base::Result<> ScenarioRun::start_load() {
     for (const auto& [key, row] : session_.rows().load_generators)
         if (!others.contains(key)) own_load_.insert(key);
     return started;
+}
+
+/// A consumer of the load that has not joined its group would escape the faults and the lag check.
+base::Result<> ScenarioRun::await_consumers(base::Duration limit) {
+    const auto exists = [this](const std::string& topic) { return session_.rows().topics.contains({topic}); };
+    const auto is_joining = [&](const auto& it) {
+        const auto* plan = std::get_if<api::ConsumerPlan>(&it.second.plan);
+        return plan && own_load_.contains(it.first) && it.second.state == api::LoadGeneratorState::starting &&
+               std::ranges::any_of(plan->topics, exists);
+    };
+    if (steps_.wait_until(limit,
+                          [&] { return std::ranges::none_of(session_.rows().load_generators, is_joining); }))
+        return {};
+    return invalid_run("A consumer of the load did not join its group. Check the group's members, or raise "
+                       "--start-timeout.");
 }
 
 void ScenarioRun::end_load(bool only_producers) {
@@ -241,6 +257,7 @@ base::Result<> ScenarioRun::warm_up() {
         return invalid_run("This scenario needs an application that logs in with SCRAM or IAM (--listeners "
                            "scram, or --aws).");
     }
+    if (const auto joined = await_consumers(limit); !joined) return joined;
     return start_audit(earlier_surplus, limit);
 }
 
@@ -408,6 +425,7 @@ base::Result<std::string> ScenarioRun::control_application(const ScenarioStep& s
         [[fallthrough]];
     case AppAction::start:
         if (const auto started = application_->start(); !started) return started.error();
+        observer_.on_restart();
     }
     result_.faults.push_back({"application: " + step.command, start, observer_.seconds()});
     return std::string();

@@ -27,7 +27,9 @@ void restore_next_quota(ClusterContext& cluster, ReplacedQuotas rest, const std:
     }
     const auto first = rest.extract(rest.begin());
     const auto& [entity, key] = first.key();
-    base::log::info("cluster", "restoring the quota {:?}, which an interrupted scenario has changed", key);
+    const std::optional<double> value = first.mapped().former;
+    base::log::info("cluster", "restoring the quota {:?} to {} after an interrupted scenario", key,
+                    value ? fmt::to_string(*value) : "none");
     const auto go_on = [&cluster, rest, done](const api::ResponseBody& body) {
         // An invalid entity was never set.
         const auto* failed = body.get_if<api::Failed>();
@@ -36,7 +38,7 @@ void restore_next_quota(ClusterContext& cluster, ReplacedQuotas rest, const std:
         postpone_restore(*failed, done);
     };
     cluster.commands.dispatch(cluster.responder.request_with_callback(go_on),
-                              api::AlterQuota{entity, {{key, first.mapped().former}}});
+                              api::AlterQuota{entity, {{key, value}}});
 }
 
 } // namespace

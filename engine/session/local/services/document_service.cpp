@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "kafka/broker/broker.h"
 #include "kafka/metadata/configs/config_definition.h"
+#include "session/local/faults/replaced_quotas.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/iam_section.h"
 
@@ -116,6 +117,9 @@ void DocumentService::register_commands(router::CommandRouter& router) {
                                                    const router::CommandRouter::Handler& next) {
         const auto add_layout = [this, request_id](api::ResponseBody body) {
             if (auto* dump = body.get_if<api::ResourcesResponse>()) {
+                if (std::error_code error; exists(cluster_.data_dir.path() / replaced_quotas_file, error))
+                    dump->warnings.emplace_back("Some quotas have the temporary values of a scenario. Repeat "
+                                                "this after the scenario, or after a restart.");
                 dump->layout = cluster_.layout;
                 std::erase_if(dump->layout->broker_config, [](const auto& setting) {
                     const metadata::ConfigDefinition* key = metadata::find_listener_config(setting.first);
