@@ -113,7 +113,7 @@ class Checks(ScenarioCase):
     def test_the_refused_login_of_another_client_is_not_taken_for_the_cause(self):
         other = 'while sleep 0.2; do kcat -F $RIPARIUM_CLIENTS/scram/kcat.conf -X sasl.password=wrong -X client.id=other -Lm 1 || true; done'
         steps = [{'background': other}, {'shell': 'ripariumctl events | grep password_wrong', 'until': 'success'},
-                 *MISBEHAVE, {'app': 'await', 'timeout': '1s'}]
+                 *MISBEHAVE, {'app': 'kill'}, {'app': 'start'}, {'app': 'await', 'timeout': '1s'}]
         self.assertNotIn('login', self.misbehave('hang', '--listeners', 'plaintext,scram', steps=steps)['progress']['advice'])
 
     def test_a_hung_application_and_its_children_are_ended(self):
@@ -271,7 +271,7 @@ class RunningCluster(ScenarioCase):
         until(lambda: 'running' in str(self.listing('load-generator', 'list')), 'it has joined')
         ripariumctl('load-generator', 'kill', 'consumer', '-d', self.data)
         name = self.file([{'wait': '1s'}], load=[{'produce': 'orders'}, {'consume': 'orders', 'group': 'g'}])
-        self.run_scenario(name, '--data-dir', self.data, '--start-timeout', '8s', code=2)
+        self.run_scenario(name, '--data-dir', self.data, '--start-timeout', '3s', code=2)
         self.assertIn('did not join', self.last['verdict']['reason'])
 
     def test_a_second_run_is_refused(self):

@@ -112,7 +112,10 @@ void ClusterObserver::record_event(const api::Event& event) {
     const auto* denial = std::get_if<api::AccessRefused>(&event.body);
     if (!denial || !blocks_records(*denial) || !is_application(denial->client_id)) return;
     // Once the application has worked, a client that never moved a record is probably somebody else's.
-    if (has_worked_ && !restarted_at_ && !evidence_.client_ids.contains(denial->client_id)) return;
+    if (has_worked_ && !evidence_.client_ids.contains(denial->client_id)) {
+        if (!restarted_at_) denied_strangers_.insert(denial->client_id);
+        if (denied_strangers_.contains(denial->client_id)) return;
+    }
     evidence_.denial = *denial;
     denied_at_ = polled_at_;
 }

@@ -64,7 +64,8 @@ private:
     api::RowStore rows_at_start_;
     double polled_at_ = -1, sampled_at_ = 0, denied_at_ = 0;
     bool is_working_ = false, has_worked_ = false, is_running_ = true;
-    std::optional<double> restarted_at_; ///< Unset once the new process works.
+    std::optional<double> restarted_at_;     ///< Unset once the new process works.
+    std::set<std::string> denied_strangers_; ///< Client IDs whose denials are not the application's.
     std::vector<api::GroupOffset> offsets_at_denial_;
     api::TopicTraffic main_traffic_;
     std::map<std::string, std::set<std::string>> topics_by_group_;

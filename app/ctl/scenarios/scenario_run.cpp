@@ -65,7 +65,7 @@ private:
     bool needs(Scenario::Need need) const { return std::ranges::count(scenario_.needs, need) > 0; }
     std::string unmet_need() const;
     base::Result<> start_load();
-    base::Result<> await_consumers(base::Duration limit);
+    bool have_consumers_joined() const;
     void end_load(bool only_producers);
     const std::string& main_topic() const { return topics_.output.empty() ? topics_.input : topics_.output; }
     bool has_committed(const PartitionOffsets& input);
@@ -148,18 +148,14 @@ base::Result<> ScenarioRun::start_load() {
 }
 
 /// A consumer of the load that has not joined its group would escape the faults and the lag check.
-base::Result<> ScenarioRun::await_consumers(base::Duration limit) {
+bool ScenarioRun::have_consumers_joined() const {
     const auto exists = [this](const std::string& topic) { return session_.rows().topics.contains({topic}); };
     const auto is_joining = [&](const auto& it) {
         const auto* plan = std::get_if<api::ConsumerPlan>(&it.second.plan);
         return plan && own_load_.contains(it.first) && it.second.state == api::LoadGeneratorState::starting &&
                std::ranges::any_of(plan->topics, exists);
     };
-    if (steps_.wait_until(limit,
-                          [&] { return std::ranges::none_of(session_.rows().load_generators, is_joining); }))
-        return {};
-    return invalid_run("A consumer of the load did not join its group. Check the group's members, or raise "
-                       "--start-timeout.");
+    return std::ranges::none_of(session_.rows().load_generators, is_joining);
 }
 
 void ScenarioRun::end_load(bool only_producers) {
@@ -227,13 +223,16 @@ base::Result<> ScenarioRun::warm_up() {
         static_cast<std::int64_t>(*milliseconds(call_.value("--start-timeout").value_or("1min"))));
     if (!steps_.wait_until(limit, [&] {
             return (has_old_traffic ? observer_.has_worked_since(0) : observer_.is_working()) &&
-                   has_committed(*backlog);
+                   has_committed(*backlog) && have_consumers_joined();
         })) {
         const std::string output =
             denial_line(evidence_) + (application_ ? last_lines(application_->output()) : "");
         if (!evidence_.unexpected_end.empty())
             return invalid_run(fmt::format("The application {} before the first step.\n{}",
                                            evidence_.unexpected_end, output));
+        if (!have_consumers_joined())
+            return invalid_run("A consumer of the load did not join its group. Check the group's members, or "
+                               "raise --start-timeout.");
         if (observer_.clients().empty() && !topics_.other_clients.empty())
             return invalid_run(fmt::format("The application never connected, or it shares its client.id with "
                                            "a client that was already there: {}.\n{}",
@@ -257,7 +256,6 @@ base::Result<> ScenarioRun::warm_up() {
         return invalid_run("This scenario needs an application that logs in with SCRAM or IAM (--listeners "
                            "scram, or --aws).");
     }
-    if (const auto joined = await_consumers(limit); !joined) return joined;
     return start_audit(earlier_surplus, limit);
 }
 
