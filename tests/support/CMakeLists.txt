@@ -13,4 +13,5 @@ target_link_libraries(riparium_test_main PRIVATE Qt6::Test)
 if(RIPARIUM_SANITIZE MATCHES "thread")
     target_sources(riparium_test_main PRIVATE c11_threads.cpp)
     target_link_options(riparium_test_main INTERFACE LINKER:--undefined=thrd_create)
+    target_sources(ripariumctl PRIVATE c11_threads.cpp) # For its load generators and pipelines.
 endif()
