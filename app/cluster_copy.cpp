@@ -36,6 +36,7 @@ public:
 
     /// After a stop it still waits for about two seconds, so that the registry's mode can be restored.
     api::ResponseBody operator()(api::Command command) {
+        command.confirm(); // The user has confirmed the copy as a whole.
         const api::RequestId id = session_->submit(std::move(command));
         for (int waits_after_stop = 0; waits_after_stop < 20; waits_after_stop += stop_.stop_requested()) {
             api::Batch batch = session_->drain();

@@ -8,11 +8,11 @@
 #include "api/commands/session_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/ctl/external/context_options.h"
+#include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
 #include "session/contexts/context_store.h"
 #include "session/external/external_session.h"
-#include "session/external/read_only_guard.h"
 #include "session/local/control/attach.h"
 #include "session/local/security/admin_connection.h"
 
@@ -97,6 +97,9 @@ int BlockingSession::execute(api::Command command, const std::string& confirmati
 int BlockingSession::execute_with_progress(api::Command command, const std::string& activity,
                                            const ProgressText& progress, const std::string& confirmation) {
     if (!session_) return exit_code_;
+    // The question must come before the progress line.
+    if (call_ && !confirm_in_production(*call_, {command.impact()})) return exit_failed;
+
     const auto result = [&] {
         ProgressLine line;
         line.update(activity);
@@ -128,23 +131,28 @@ void BlockingSession::pause() {
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
 }
 
-void BlockingSession::follow_read_only() {
+void BlockingSession::follow_safety() {
     if (!session_ || !context_ || context_->name.empty() || context_->read_only) return;
-    if (const auto saved = find_context(context_->name); saved && saved->read_only) {
-        context_->read_only = true;
-        session_->submit(api::SetSafety{true, saved->production});
-    }
+    const auto saved = find_context(context_->name);
+    if (!saved || (!saved->read_only && saved->production == context_->production)) return;
+
+    context_->read_only = saved->read_only;
+    context_->production = saved->production;
+    session_->submit(api::SetSafety{saved->read_only, saved->production});
 }
 
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(base::ErrorCategory::unavailable, "The session is closed.");
     const bool follows_safety = command.is<api::ApplyResources>() || is_interrupted_ != nullptr;
-    if (follows_safety) follow_read_only();
-    if (context_ && external::may_change_cluster(command)) {
-        if (const auto writable = check_writable(*context_); !writable) return writable.error();
-        if (call_) announce_context(*call_);
+    if (follows_safety) follow_safety();
+    if (const api::Impact impact = command.impact();
+        call_ && context_ && impact.effect != api::Effect::reads) {
+        if (const auto allowed = check_impacts(*call_, *context_, {impact}); !allowed) return allowed.error();
+        command.confirm();
+        announce_context(*call_);
     }
+
     if (call_ && !context_)
         for (const std::string& warning : no_effect_warnings(command))
             std::cerr << "Warning: " << printable(warning) << '\n';
@@ -165,7 +173,7 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
             return base::Error(base::ErrorCategory::aborted, "Interrupted.");
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
             return base::Error(base::ErrorCategory::timed_out, "The cluster did not respond in time.");
-        if (follows_safety) follow_read_only();
+        if (follows_safety) follow_safety();
         if (on_update) on_update();
     }
 }

@@ -67,10 +67,11 @@ public:
     std::vector<api::Event> take_events(bool wait);
     /// Sleeps between polls in --follow mode.
     void pause();
-    /// Stops the session's writes and its servers if another program has made the saved context read-only.
-    void follow_read_only();
+    /// Takes over a production or read-only mark that another program has set on the saved context. The
+    /// latter stops the session's writes and its servers.
+    void follow_safety();
     /// While `condition` is true, a request fails instead of waiting. Its command still runs.
-    /// Such a session is long-lived, so each of its requests also calls follow_read_only().
+    /// Such a session is long-lived, so each of its requests also calls follow_safety().
     void interrupt_when(std::function<bool()> condition) { is_interrupted_ = std::move(condition); }
 
 private:

@@ -1,7 +1,7 @@
 #include "app/ctl/kafka_client.h"
 
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/external/context_options.h"
+#include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
 #include "base/rng.h"
 #include "session/contexts/client_options.h"
@@ -14,12 +14,11 @@ namespace ctl {
 namespace {
 
 boost::system::result<BrokerAccess, int> external_access(const Invocation& call, const api::Context& selected,
-                                                         local::AccessMode mode) {
-    if (mode == local::AccessMode::write) {
-        if (const auto writable = check_writable(selected); !writable)
-            return report_failure(writable.error().detail);
-        announce_context(call);
-    }
+                                                         const Impacts& impacts) {
+    if (const auto allowed = check_impacts(call, selected, impacts); !allowed)
+        return report_failure(allowed.error().detail);
+    if (!impacts.empty()) announce_context(call);
+
     // The session names the step that fails, whereas the client would only retry until its timeout.
     if (const BlockingSession cluster(call); !cluster) return cluster.exit_code();
     auto context = contexts::ContextStore().with_secrets(selected);
@@ -38,9 +37,9 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 
 } // namespace
 
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, local::AccessMode mode) {
+boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts) {
     if (const auto selection = select_cluster(call); selection && selection->context)
-        return external_access(call, *selection->context, mode);
+        return external_access(call, *selection->context, impacts);
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     const api::ClusterRow& row = cluster.rows().cluster;
@@ -52,8 +51,8 @@ boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call
 }
 
 boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
-                                                                                  local::AccessMode mode) {
-    const auto access = broker_access_of(call, mode);
+                                                                                  const Impacts& impacts) {
+    const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
     auto options = client_options_of(*access);
     if (!options) return report_failure(options.error().detail);

@@ -2,7 +2,7 @@
 // Connection settings for the Kafka protocol. `produce`, `consume` and `workload` connect directly as Kafka
 // clients, so their records do not pass through a session (decision 0063).
 
-#include "app/ctl/command.h"
+#include "app/ctl/output.h"
 
 #include "kafka/client/waiting_client.h"
 #include "session/local/control/cluster_access.h"
@@ -16,10 +16,10 @@ struct BrokerAccess {
     std::optional<local::AdminConnectionConfig> owner;
     std::optional<api::Context> context; ///< Set for an external cluster. It includes the secrets.
 };
-/// These check that the selected cluster responds, and that its context allows `mode`. On failure, they print
-/// the error and return the exit code.
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, local::AccessMode mode);
+/// These check that the selected cluster responds, and that its context allows `impacts`, which is empty for
+/// reading. On failure, they print the error and return the exit code.
+boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts);
 boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
-                                                                                  local::AccessMode mode);
+                                                                                  const Impacts& impacts);
 
 } // namespace ctl

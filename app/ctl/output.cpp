@@ -1,6 +1,6 @@
 #include "app/ctl/output.h"
 #include "app/ctl/cluster_selection.h"
-#include "app/ctl/external/context_options.h"
+#include "app/ctl/external/production_guard.h"
 #include "base/json/members.h"
 
 #include <algorithm>
@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <iostream>
-#include <set>
 #include <termios.h>
 #include <unistd.h>
 
@@ -70,27 +69,6 @@ std::string take_selection_line(const Invocation& call) {
     static bool taken = false;
     const std::string text = std::exchange(taken, true) ? "" : implicit_selection_text(call);
     return text.empty() ? text : text + '\n';
-}
-
-bool confirm_by_name(const Invocation& call, const api::Context& context, const std::string& prompt,
-                     std::vector<std::string> names) {
-    if (names.empty()) names.push_back(context.name);
-    std::set<std::string> missing(names.begin(), names.end());
-    for (const std::string& name : call.values("--confirm")) missing.erase(name);
-    if (missing.empty()) return true;
-    if (!is_interactive() || call.has("--confirm")) {
-        report_failure(
-            printable(fmt::format("The context {} is marked as production, so nothing was changed. To "
-                                  "confirm, pass --confirm {}.",
-                                  context.name, fmt::join(missing, " --confirm "))));
-        return false;
-    }
-    std::string lead = fmt::format("{}{}\nThe context {} is marked as production.\n",
-                                   take_selection_line(call), prompt, context.name);
-    for (const std::string& name : missing)
-        if (ask(fmt::format("{}Type \"{}\" to confirm: ", std::exchange(lead, {}), printable(name))) != name)
-            return report_failure("The name does not match. Nothing was changed."), false;
-    return true;
 }
 
 termios saved_terminal_mode;
@@ -182,24 +160,27 @@ bool is_interactive() {
     return ::isatty(STDIN_FILENO) != 0;
 }
 
-bool confirm(const Invocation& call, const std::string& prompt, std::vector<std::string> names) {
+std::string ask(const Invocation& call, const std::string& prompt) {
+    return ask(take_selection_line(call) + prompt);
+}
+
+bool confirm(const Invocation& call, const std::string& prompt, const Impacts& impacts) {
     if (const auto context = selected_context(call)) {
-        // The session would refuse the change too, but only after the user has confirmed it.
-        if (const auto writable = check_writable(*context); !writable && !names.empty())
-            return report_failure(writable.error().detail), false;
-        if (context->production) return confirm_by_name(call, *context, prompt, std::move(names));
+        const auto allowed = check_impacts(call, *context, impacts, prompt);
+        if (!allowed) report_failure(allowed.error().detail);
+        if (!allowed || needs_typed_names(*context, impacts)) return allowed.has_value();
     }
+
     if (call.has("--yes") || !is_interactive()) return true;
-    const std::string response = ask(take_selection_line(call) + prompt + " [y/N] ");
+    const std::string response = ask(call, prompt + " [y/N] ");
     if (response == "y" || response == "Y" || response == "yes") return true;
     report_failure("Cancelled. Nothing was changed.");
     return false;
 }
 
-bool confirm_in_production(const Invocation& call, const std::string& prompt,
-                           std::vector<std::string> names) {
+bool confirm_in_production(const Invocation& call, const Impacts& impacts) {
     const auto context = selected_context(call);
-    return !context || !context->production || confirm(call, prompt, std::move(names));
+    return !context || !needs_typed_names(*context, impacts) || confirm(call, {}, impacts);
 }
 
 void announce_context(const Invocation& call) {

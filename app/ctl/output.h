@@ -3,6 +3,7 @@
 
 #include "app/ctl/command.h"
 
+#include "api/commands/impact.h"
 #include "base/result.h"
 
 #include <boost/json/value.hpp>
@@ -34,12 +35,24 @@ int print_json(const boost::json::value& value);
 std::string pluralize(std::int64_t count, std::string_view what);
 /// Whether standard input is a terminal.
 bool is_interactive();
+/// The declared impacts of the commands that one invocation will send.
+using Impacts = std::vector<api::Impact>;
+/// Returns the impact of a command of type C for each argument.
+template <class C>
+Impacts impacts_for_arguments(const Invocation& call) {
+    Impacts impacts;
+    for (const std::string& name : call.arguments) impacts.push_back(C{name}.impact());
+    return impacts;
+}
+
 /// Prompts "`prompt` [y/N]" on a terminal, and reports a refusal. Returns true without prompting with --yes
-/// or in a script. In a production context, it instead requires each of `names` to be typed or passed to
-/// --confirm. `names` are what the command deletes from the cluster; the default is the context's name.
-bool confirm(const Invocation& call, const std::string& prompt, std::vector<std::string> names = {});
-/// Like confirm(), for a deletion that needs no confirmation outside production.
-bool confirm_in_production(const Invocation& call, const std::string& prompt, std::vector<std::string> names);
+/// or in a script. If the selected context requires names for `impacts`, it asks for those instead.
+bool confirm(const Invocation& call, const std::string& prompt, const Impacts& impacts = {});
+/// Applies check_impacts() to the selected context, if any, and reports a refusal. BlockingSession checks
+/// each command itself, so call this only to refuse several commands before the first one has run.
+bool confirm_in_production(const Invocation& call, const Impacts& impacts);
+/// Prints the prompt, after implicit_selection_text() the first time, and returns the reply.
+std::string ask(const Invocation& call, const std::string& prompt);
 /// Prints implicit_selection_text() before a change to a context, at most once.
 void announce_context(const Invocation& call);
 /// Prompts on a terminal and reads a line without echoing it. In a script, it only reads the line.

@@ -28,10 +28,6 @@ const std::vector<Command>& commands() {
                     for (const auto added : feature.commands)
                         std::ranges::move(added(), std::back_inserter(table));
         }
-        for (Command& command : table)
-            if ((command.target == Target::brokers || command.target == Target::any_cluster) &&
-                std::ranges::count(command.options, yes_option.name, &Option::name) > 0)
-                command.options.push_back(confirm_option);
         return table;
     }();
     return all;
@@ -50,9 +46,15 @@ const std::vector<Option>& common_options(Target target) {
                              "or the current context)"};
     constexpr Option registry{"--schema-registry-url", "URL",
                               "Without a context, use this schema registry (default: $SCHEMA_REGISTRY_URL)"};
-    static const std::vector<Option> none{help}, host{folder, help},
-        any{context, brokers, command_config_option, command_property_option, socks_proxy_option, registry,
-            folder,  help};
+    static const std::vector<Option> none{help}, host{folder, help}, any{context,
+                                                                         brokers,
+                                                                         command_config_option,
+                                                                         command_property_option,
+                                                                         socks_proxy_option,
+                                                                         registry,
+                                                                         folder,
+                                                                         confirm_option,
+                                                                         help};
     return target == Target::no_cluster ? none : target == Target::local_cluster ? host : any;
 }
 

@@ -38,10 +38,10 @@ inline constexpr Option output_option{"--output", "text|json", "Output format (d
 inline constexpr Option line_output_option{"--output", "text|json",
                                            "Output format; json prints one object per line (default: text)"};
 inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
-/// Every command that has --yes and accepts an external cluster gets this option automatically.
+/// Every command that accepts an external cluster gets this option automatically.
 inline constexpr Option confirm_option{
     "--confirm", "NAME",
-    "In a production context, confirm with the name of what is deleted instead of typing it", true};
+    "In a production context, confirm a destructive change with this name instead of typing it", true};
 inline constexpr Option broker_filter_option{"--broker", "ID", "Filter by broker"};
 
 Commands acl_commands();

@@ -152,7 +152,7 @@ class WithCluster(ContextTest):
                      'acl allow --principal bob --operation read -g other'):
             self.ctl(line)
         for line, name in (('group reset billing --to-earliest -y', 'billing'), ('group rm billing -y', 'billing'), ('user rm bob -y', 'bob'),
-                           ('config unset topic one retention.ms', 'retention.ms'), ('topic alter one --delete-config segment.ms', 'segment.ms'),
+                           ('config unset topic one retention.ms', 'one'), ('topic alter one --delete-config segment.ms', 'one'),
                            ('quota unset --user bob producer_byte_rate', 'bob'), ('acl rm --principal bob -y', 'User:bob'), ('topic rm one -y', 'one')):
             self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
             self.ctl(f'{line} --context remote --confirm {name}')
@@ -171,6 +171,40 @@ class WithCluster(ContextTest):
                            ('topic alter kept -c cleanup.policy=compact', 'kept'), ('config set cluster log.retention.bytes=-1', 'remote')):
             self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
             self.ctl(f'{line} --context remote --confirm {name}')
+
+    def test_production_counts_and_refuses_every_change_that_is_not_known_to_be_safe(self):
+        self.add('--read-write --production')
+        self.ctl('topic create live:1:3 --context remote')
+        self.ctl('produce live --context remote', stdin='a\nb\n')
+        file = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'acls.yaml')
+        file.write_text("topics: [{name: new}]\nacls: [{principal: 'User:eve', topic: live, operations: [read, write]}]\n")
+
+        def state():
+            return [self.ctl(line).stdout for line in ('dump', 'consume live', 'group list')]
+
+        before = state()
+        for line, count, names in (
+                ('reassign live 0 1', '1 partition', 'live'),
+                ('consume live -g skipped -n 1', '1 group', 'skipped'),
+                ('config set topic live unclean.leader.election.enable=true min.insync.replicas=1', '2 configs', 'live'),
+                ('topic alter live -c segment.ms=900000 --partitions 4', '4 partitions', 'live'),
+                ('topic rm live seen', '2 topics', 'live --confirm seen'),
+                ('acl deny --principal * --operation all --topic *', '1 ACL', "'User:*'"),
+                ('quota set --user alice producer_byte_rate=1', '1 quota', 'alice'),
+                ('user password alice', '1 user', 'alice'),
+                ('produce live --key a --tombstone', '1 record', 'live'),
+                ('workload live --consumers 0 --duration 1s', '1 load generator', 'live'),
+                ('elect-leaders --unclean', 'every offline partition', 'remote'),
+                (f'apply -f {file} -y', '2 changes', 'remote')):
+            error = self.ctl(f'{line} --context remote', code=1).stderr
+            self.assertIn(count, error)
+            self.assertIn(f'pass --confirm {names}.', error)
+        self.assertIn('copies 2 topics', self.ctl('copy --from local --to remote --topic live|seen', code=1).stderr)
+        self.assertEqual(state(), before)
+
+        self.assertEqual(self.on_terminal('reassign live 0 1,2 --context remote', 'live')[0], 0)
+        self.addCleanup(self.ctl, 'topic rm live')
+        self.assertNotEqual(state(), before)
 
     def test_a_hostile_name_reaches_neither_the_terminal_nor_the_shell(self):
         self.add('--read-write')

@@ -125,6 +125,8 @@ std::vector<Scene> externalScenes() {
         {"external-dialog-add", newContextScene},
         {"external-dialog-test", connectionTestScene},
         {"external-dialog-msk", mskListScene},
+        {"external-dialog-confirm",
+         [](WindowFixture& f) { productionCluster(f, false).run(u"application.sample"_s); }},
         {"external-dialog-delete", productionDeletionScene},
         {"external-dialog-connect", [](WindowFixture& f) { productionCluster(f).run(u"cluster.connect"_s); }},
     };

@@ -227,11 +227,10 @@ int acl_remove(const Invocation& call) {
     if (!acls) return cluster.exit_code();
     if (acls->empty()) return report_failure("There are no such ACLs.");
     const std::string count = pluralize(std::ssize(*acls), "ACL");
-    std::vector<std::string> principals;
-    for (const Acl& acl : *acls) principals.push_back(acl.principal);
-    if (!confirm(call, fmt::format("{}Delete {}?", acl_table(*acls), count), std::move(principals)))
+    const api::RemoveAcls command{*acls};
+    if (!confirm(call, fmt::format("{}Delete {}?", acl_table(*acls), count), {command.impact()}))
         return exit_failed;
-    const int code = cluster.execute(api::RemoveAcls{*acls}, fmt::format("Deleted {}.", count));
+    const int code = cluster.execute(command, fmt::format("Deleted {}.", count));
     return code != 0 ? code : print_acls(call, *acls);
 }
 

@@ -165,15 +165,6 @@ int config_set(const Invocation& call) {
     }
     if (command.changes.empty())
         return usage_error("config set requires KEY=VALUE, e.g. retention.ms=3600000.");
-    std::vector<std::string> names; // For brokers, the context's name is confirmed.
-    if (target->owner.kind == ConfigResource::topic) names.push_back(target->owner.name);
-    for (const auto& [key, value] : command.changes) {
-        if (!api::can_delete_records(key, value.value_or(""))) continue;
-        const std::string prompt =
-            fmt::format("Change {} of {}? This can delete records.", key, target->label);
-        if (!confirm_in_production(call, prompt, names)) return exit_failed;
-        break;
-    }
     return alter_configs(call, *target, command);
 }
 
@@ -183,9 +174,6 @@ int config_unset(const Invocation& call) {
     api::AlterConfig command{target->owner, {}};
     for (const std::string& key : target->rest) command.changes[key] = std::nullopt;
     if (command.changes.empty()) return usage_error("config unset requires config keys, e.g. retention.ms.");
-    const std::string prompt =
-        fmt::format("Delete the configs {} of {}?", fmt::join(target->rest, ", "), target->label);
-    if (!confirm_in_production(call, prompt, target->rest)) return exit_failed;
     return alter_configs(call, *target, command);
 }
 
@@ -198,9 +186,9 @@ Commands config_commands() {
         {section::kafka, "config describe", "RESOURCE...", "Show the configs of a topic, a broker or the cluster", Target::brokers, config_describe,
          {{"--all", "", "Include default values"}, output_option},
          "RESOURCE is `topic NAME`, `broker ID`, or `cluster` for the cluster-wide broker defaults. Add config keys to show only those. Otherwise, the configs that differ from their defaults are shown.\n  ripariumctl config describe topic orders retention.ms"},
-        {section::kafka, "config set", "[RESOURCE...] KEY=VALUE...", "Set configs", Target::brokers, config_set, {rolling, confirm_option},
+        {section::kafka, "config set", "[RESOURCE...] KEY=VALUE...", "Set configs", Target::brokers, config_set, {rolling},
          "RESOURCE is `topic NAME`, `broker ID`, or `cluster`. With --rolling, it can be omitted.\n  ripariumctl config set topic orders retention.ms=3600000\n  ripariumctl config set --rolling auto.create.topics.enable=true"},
-        {section::kafka, "config unset", "[RESOURCE...] KEY...", "Reset configs to their defaults", Target::brokers, config_unset, {rolling, confirm_option},
+        {section::kafka, "config unset", "[RESOURCE...] KEY...", "Reset configs to their defaults", Target::brokers, config_unset, {rolling},
          "  ripariumctl config unset topic orders retention.ms"},
     };
 }

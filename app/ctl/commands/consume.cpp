@@ -252,9 +252,11 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
 int consume(const Invocation& call) {
     const auto consume_options = parse_consume_options(call);
     if (!consume_options) return exit_usage;
-    // A member of a group causes a rebalance and commits offsets.
-    auto client =
-        connect_client(call, call.has("--group") ? local::AccessMode::write : local::AccessMode::read);
+
+    Impacts impacts;
+    if (const auto group = call.value("--group"))
+        impacts.push_back(api::destructive(api::Risk::join_groups, 1, {*group}));
+    auto client = connect_client(call, impacts);
     if (!client) return client.error();
     if (const auto group = call.value("--group"); group && consume_options->count > 0)
         return consume_for_group(**client, *consume_options, *group);

@@ -230,7 +230,7 @@ Commands context_edit_commands() {
     const Option secret{"--secret", "PROPERTY", "Ask for a secret property such as ssl.keystore.password, or read it from the next line of standard input", true};
     const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
-    const Option production{"--production", "", "Require the typed name for every deletion and retention change"};
+    const Option production{"--production", "", "Require the typed name for every change that can lose data or lock clients out"};
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
          with_feature_options({servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production},

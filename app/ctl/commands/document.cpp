@@ -1,7 +1,6 @@
 // ripariumctl apply, dump, compare and document: the commands for cluster files.
 
 #include "session/local/topology/document.h"
-#include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
@@ -110,40 +109,25 @@ std::string plan_text(const ChangeList& changes) {
     return out;
 }
 
-bool can_delete_topic_records(const api::ResourceChange& change) {
-    if (change.type != api::ResourceType::topic) return false;
-    const auto is_retention = [](const api::FieldChange& field) {
-        return field.field.starts_with(api::config_field_prefix) &&
-               api::can_delete_records(field.field.substr(api::config_field_prefix.size()),
-                                       field.after.value_or(""));
-    };
-    return change.action == ChangeKind::remove ||
-           (change.action == ChangeKind::update && std::ranges::any_of(change.fields, is_retention));
-}
-
-bool confirm_plan(const Invocation& call, const ChangeList& changes) {
+bool confirm_plan(const Invocation& call, const api::ApplyResources& command) {
+    const ChangeList& changes = *command.confirmed;
+    const Impacts impacts{command.impact()};
     const auto count = std::ranges::count_if(changes, api::deletes_something);
-    // In production, each topic must be named, because its records cannot be restored from a file.
-    std::vector<std::string> topics;
-    for (const api::ResourceChange& change : changes)
-        if (can_delete_topic_records(change)) topics.push_back(change.name);
     const auto starts_connector = [](const api::ResourceChange& change) {
         return change.type == api::ResourceType::connector && !change.fields.empty();
     };
     if (count == 0 && std::ranges::any_of(changes, starts_connector))
         return confirm(call, "Apply this plan? Its connectors can read and write the workers' files.",
-                       topics);
+                       impacts);
     const auto starts_pipeline = [](const api::ResourceChange& change) {
         return change.type >= api::ResourceType::function && !change.fields.empty();
     };
     if (count == 0 && std::ranges::any_of(changes, starts_pipeline))
-        return confirm(call, "Apply this plan? Its pipelines invoke functions and write to buckets.", topics);
-    if (count == 0)
-        return topics.empty() ||
-               confirm_in_production(call, "Apply this plan? Its retention changes can delete records.",
-                                     topics);
+        return confirm(call, "Apply this plan? Its pipelines invoke functions and write to buckets.",
+                       impacts);
+    if (count == 0) return true;
     return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
-                   topics);
+                   impacts);
 }
 
 int apply_document(const Invocation& call) {
@@ -167,9 +151,9 @@ int apply_document(const Invocation& call) {
     const bool possible = count_changes(plan->changes, ChangeKind::impossible) == 0;
     const bool applies = possible && has_work(plan->changes) && !call.has("--dry-run");
     if (applies) {
-        if (!confirm_plan(call, plan->changes)) return exit_failed;
-        plan = session.send_request<api::PlanResponse>(
-            api::ApplyResources{document->resources, prune, plan->changes});
+        const api::ApplyResources command{document->resources, prune, plan->changes};
+        if (!confirm_plan(call, command)) return exit_failed;
+        plan = session.send_request<api::PlanResponse>(command);
         if (!plan) return session.exit_code();
         const std::int64_t applied =
             std::ssize(plan->changes) - count_changes(plan->changes, ChangeKind::keep);

@@ -173,7 +173,7 @@ int group_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call, fmt::format("Delete {} and the committed offsets?", fmt::join(call.arguments, ", ")),
-                 call.arguments))
+                 impacts_for_arguments<api::DeleteGroup>(call)))
         return exit_failed;
     for (const std::string& id : call.arguments) {
         if (const auto deleted = cluster.request(api::DeleteGroup{id}); !deleted)

@@ -164,10 +164,10 @@ int group_reset(const Invocation& call) {
     const std::string table = reset_table(before, *after), count = pluralize(std::ssize(*after), "partition");
     const bool dry_run = call.has("--dry-run");
     if (!dry_run) {
-        if (!confirm(call, fmt::format("{}Reset these offsets of group {}?", table, id), {id}))
+        const api::ResetGroup command{id, offset_list(*after)};
+        if (!confirm(call, fmt::format("{}Reset these offsets of group {}?", table, id), {command.impact()}))
             return exit_failed;
-        if (const auto done = cluster.request(api::ResetGroup{id, offset_list(*after)}); !done)
-            return report_group_error(done.error(), id);
+        if (const auto done = cluster.request(command); !done) return report_group_error(done.error(), id);
     }
     if (const int code = call.wants_json() ? print_json(reset_json(before, *after)) : print(table))
         return code;

@@ -2,6 +2,7 @@
 
 #include "api/analysis/published_ports.h"
 #include "api/commands/fault_commands.h"
+#include "api/commands/metadata_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -160,11 +161,23 @@ int elect_leaders(const Invocation& call) {
     if (!cluster) return cluster.exit_code();
     if (!call.has("--unclean"))
         return cluster.execute(api::ElectLeaders{}, "Ran a preferred leader election.");
-    if (!confirm(call, "Electing an out-of-sync replica permanently loses the records that it has not "
-                       "replicated. Run an unclean election?"))
+
+    api::ElectLeaders command{api::ElectionKind::unclean, {}};
+    if (cluster.is_external()) {
+        // Naming the partitions limits the election to those that the user has confirmed.
+        const auto described = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
+        if (!described) return cluster.exit_code();
+        for (const api::TopicMetadata& topic : described->topics)
+            for (const api::PartitionMetadata& partition : topic.partitions)
+                if (partition.leader < 0) command.partitions.push_back({topic.name, partition.index});
+    }
+
+    if (!confirm(call,
+                 "Electing an out-of-sync replica permanently loses the records that it has not "
+                 "replicated. Run an unclean election?",
+                 {command.impact()}))
         return exit_failed;
-    return cluster.execute(api::ElectLeaders{api::ElectionKind::unclean, {}},
-                           "Ran an unclean leader election.");
+    return cluster.execute(command, "Ran an unclean leader election.");
 }
 
 int reassign_partition(const Invocation& call) {
@@ -174,6 +187,8 @@ int reassign_partition(const Invocation& call) {
     const api::ReplicaMove move{call.arguments[0], values.id(1, "partition"), *replicas};
     const api::ReassignPartitions command{{move}, values.bytes_per_second("--throttle"), true};
     if (!values.ok()) return exit_usage;
+    if (!confirm_in_production(call, {command.impact()})) return exit_failed;
+
     const std::string what =
         fmt::format("{}-{} to brokers {}", move.topic, move.partition, call.arguments[2]);
     // A local cluster removes the throttle itself. On an external one, only this command can. Without its

@@ -215,10 +215,22 @@ private:
     std::int64_t record_number_ = 0, records_written_ = 0;
 };
 
+/// Returns what the equivalent commands of a session declare.
+api::Impact produce_impact(const Invocation& call, const ProduceOptions& options) {
+    api::ProduceRecord record{.topic = call.arguments[0]};
+    if (call.has("--tombstone")) return record.impact();
+
+    record.value.emplace();
+    const bool is_bulk = options.samples > 0 || call.has("--json");
+    if (!is_bulk && record.impact().effect == api::Effect::changes) return record.impact();
+    return api::destructive(api::Risk::write_records, static_cast<std::size_t>(options.samples),
+                            {record.topic});
+}
+
 int produce(const Invocation& call) {
     auto options = parse_produce_options(call);
     if (!options) return exit_usage;
-    auto client = connect_client(call, local::AccessMode::write);
+    auto client = connect_client(call, {produce_impact(call, *options)});
     if (!client) return client.error();
     if (const int code = read_encoder(call, "key", options->key_encoder)) return code;
     if (const int code = read_encoder(call, "value", options->value_encoder)) return code;

@@ -58,13 +58,6 @@ int change_quota(const Invocation& call) {
     const auto change = parse_quota_change(call);
     if (!change) return usage_error(change.error().detail);
     const std::string entity = quota_entity_label(change->owner);
-    std::vector<std::string> names;
-    for (const auto& [type, name] : change->owner) names.push_back(name.value_or("default"));
-    if (call.command_name == "quota unset" &&
-        !confirm_in_production(
-            call, fmt::format("Remove {} from the quotas of {}?", fmt::join(call.arguments, ", "), entity),
-            std::move(names)))
-        return exit_failed;
     return BlockingSession(call).execute(*change, fmt::format("Updated the quotas of {}.", entity));
 }
 
@@ -109,7 +102,7 @@ Commands quota_commands() {
         {section::kafka, "quota set", "LIMIT=VALUE...", "Set per-broker client quotas", Target::brokers, change_quota,
          {user, client, ip},
          "LIMIT is producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate or, with --ip, connection_creation_rate.\n  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
-        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, change_quota, {user, client, ip, confirm_option},
+        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, change_quota, {user, client, ip},
          "  ripariumctl quota unset --client-id billing producer_byte_rate"},
     };
 }

@@ -19,7 +19,7 @@ inline bool confirm_schemas_policy(const Invocation& call, const api::AlterConfi
     if (!api::endangers_schemas(change)) return true;
     warn_about_schemas_topic();
     return confirm(call, "Without cleanup.policy=compact, retention can delete schemas. Continue?",
-                   {change.owner.name});
+                   {change.impact()});
 }
 
 } // namespace ctl

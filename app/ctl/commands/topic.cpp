@@ -298,26 +298,17 @@ int topic_alter(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     const std::string subject = "topic " + name;
-    if (const auto keys = call.values("--delete-config");
-        !keys.empty() &&
-        !confirm_in_production(
-            call, fmt::format("Delete the configs {} of {}?", fmt::join(keys, ", "), subject), keys))
-        return exit_failed;
-    if (std::ranges::any_of(
-            *settings,
-            [](const auto& setting) { return api::can_delete_records(setting.first, setting.second); }) &&
-        !confirm_in_production(
-            call, fmt::format("Change the retention of {}? This can delete records.", subject), {name}))
-        return exit_failed;
+
+    const api::AddPartitions grow{name, *partitions};
+    if (*partitions > 0 && !confirm_in_production(call, {alter.impact(), grow.impact()})) return exit_failed;
     if (!confirm_schemas_policy(call, alter)) return exit_failed;
     if (!alter.changes.empty())
         if (const int code =
                 cluster.execute(alter, fmt::format("Updated the configs of {}.", subject), subject))
             return code;
     if (*partitions == 0) return 0;
-    return cluster.execute(api::AddPartitions{name, *partitions},
-                           fmt::format("Topic {} now has {}.", name, pluralize(*partitions, "partition")),
-                           subject);
+    return cluster.execute(
+        grow, fmt::format("Topic {} now has {}.", name, pluralize(*partitions, "partition")), subject);
 }
 
 int topic_delete(const Invocation& call) {
@@ -325,7 +316,7 @@ int topic_delete(const Invocation& call) {
     if (!cluster) return cluster.exit_code();
     if (std::ranges::count(call.arguments, api::schemas_topic) > 0) warn_about_schemas_topic();
     if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
-                 call.arguments))
+                 impacts_for_arguments<api::DeleteTopic>(call)))
         return exit_failed;
     for (const std::string& name : call.arguments) {
         const auto deleted = cluster.request(api::DeleteTopic{name});
@@ -353,10 +344,9 @@ int topic_delete_records(const Invocation& call) {
     const std::string subject = fmt::format("partition {}-{}", name, *partition);
     const std::string records = offset ? fmt::format("the records of {} before offset {}", subject, *offset)
                                        : "all records of " + subject;
-    if (!confirm(call, fmt::format("Delete {}?", records), {name})) return exit_failed;
-    return cluster.execute(
-        api::DeleteRecords{name, static_cast<std::int32_t>(*partition), offset.value_or(-1)},
-        fmt::format("Deleted {}.", records), subject);
+    const api::DeleteRecords command{name, static_cast<std::int32_t>(*partition), offset.value_or(-1)};
+    if (!confirm(call, fmt::format("Delete {}?", records), {command.impact()})) return exit_failed;
+    return cluster.execute(command, fmt::format("Deleted {}.", records), subject);
 }
 
 int topic_clean(const Invocation& call) {
@@ -396,7 +386,7 @@ Commands topic_commands() {
         {section::kafka, "topic alter", "TOPIC", "Add partitions or change a topic's configs", Target::brokers, topic_alter,
          {{"--partitions", "N", "New number of partitions (can only increase)"},
           {"--config", "KEY=VALUE", "Set a topic config", true},
-          {"--delete-config", "KEY", "Reset a topic config to its default", true}, confirm_option},
+          {"--delete-config", "KEY", "Reset a topic config to its default", true}},
          "  ripariumctl topic alter orders -p 12 -c cleanup.policy=compact"},
         {section::kafka, "topic delete", "TOPIC...", "Delete topics and all their records", Target::brokers, topic_delete,
          {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},

@@ -76,7 +76,7 @@ int transaction_abort_hanging(const Invocation& call) {
                  fmt::format("Abort the hanging transactions in {}-{}? read_committed consumers will "
                              "never see their records.",
                              topic, *partition),
-                 {topic}))
+                 Impacts(found->size(), api::AbortHangingTransaction{topic}.impact())))
         return exit_failed;
     for (const api::Transaction& transaction : *found) {
         const api::TransactionPartition& place = transaction.places.front();
@@ -121,7 +121,7 @@ int transaction_abort(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call, fmt::format("Abort the open transaction of {}? Its producer will be fenced.", id),
-                 {id}))
+                 {api::AbortTransaction{id}.impact()}))
         return exit_failed;
     const auto done = cluster.request(api::AbortTransaction{id});
     return done ? report_done(fmt::format("Aborted the transaction of {}.", id))

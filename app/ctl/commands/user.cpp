@@ -101,7 +101,7 @@ int user_remove(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call, fmt::format("Delete the SCRAM credentials of {}?", fmt::join(call.arguments, ", ")),
-                 call.arguments))
+                 impacts_for_arguments<api::RemoveUser>(call)))
         return exit_failed;
     for (const std::string& name : call.arguments)
         if (const int code =

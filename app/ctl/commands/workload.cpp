@@ -155,7 +155,10 @@ int workload(const Invocation& call) {
     const auto lasts =
         call.value("--duration") ? milliseconds(*call.value("--duration")) : std::optional<double>(0);
     if (!lasts) return usage_error("--duration must be a duration, e.g. 30s.");
-    const auto access = broker_access_of(call, local::AccessMode::write);
+
+    Impacts impacts;
+    for (const api::StartLoadGenerators& plan : *plans) impacts.push_back(plan.impact());
+    const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
     const auto connection = generator_connection(*access);
     if (!connection) return report_failure(connection.error().detail);

@@ -24,7 +24,7 @@ void TopicReader::disconnect() {
 
 base::Result<> TopicReader::connect() {
     if (client_) return {};
-    auto connected = connect_client(selection_, local::AccessMode::read);
+    auto connected = connect_client(selection_, {});
     if (!connected) return base::Error(base::ErrorCategory::unavailable, "The cluster does not respond.");
     client_ = std::move(*connected);
     return {};

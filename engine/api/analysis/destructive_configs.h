@@ -1,4 +1,5 @@
 #pragma once
+// Which changes of a configuration need a confirmation. Pure functions; any thread.
 
 #include "api/commands/config_commands.h"
 #include "api/commands/schema_commands.h"
@@ -7,18 +8,11 @@
 
 namespace api {
 
-/// Whether setting or removing this topic or broker configuration can make the brokers delete existing
-/// records. A production context confirms such a change like a deletion. A new retention is not compared
-/// with the old one, which may be inherited and can differ between brokers. `new_value` is empty for a
-/// removal.
-constexpr bool can_delete_records(std::string_view config_key, std::string_view new_value = {}) {
-    if (config_key == "remote.storage.enable")
-        return new_value != "true";                                    // Deletes the remote tier (KIP-950).
-    if (config_key.starts_with("log.")) config_key.remove_prefix(4);   // The brokers' defaults for topics.
-    if (config_key.starts_with("local.")) config_key.remove_prefix(6); // Tiered storage (KIP-405).
-    return config_key == "cleanup.policy" || config_key == "retention.ms" ||
-           config_key == "retention.bytes" || config_key == "retention.minutes" ||
-           config_key == "retention.hours";
+/// Whether the key only decides how a topic's records are laid out on disk. Every other key, also an unknown
+/// one, is assumed to be able to delete records or to make clients fail.
+constexpr bool is_safe_topic_config(std::string_view key) {
+    return key == "segment.ms" || key == "segment.jitter.ms" || key == "index.interval.bytes" ||
+           key == "file.delete.delay.ms" || key == "preallocate" || key == "compression.type";
 }
 
 /// Whether the change lets retention delete the records in which a schema registry stores its schemas.

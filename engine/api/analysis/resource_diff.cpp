@@ -1,6 +1,7 @@
 #include "api/analysis/resource_diff.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/destructive_configs.h"
 #include "api/analysis/internal.h"
 #include "base/extensions.h"
 #include "base/text.h"
@@ -249,6 +250,43 @@ bool deletes_something(const ResourceChange& change) {
     return change.action == ChangeAction::remove ||
            (change.action == ChangeAction::update &&
             std::ranges::any_of(change.fields, [](const FieldChange& field) { return !field.after; }));
+}
+
+bool can_destroy(const ResourceChange& change) {
+    if (change.action == ChangeAction::keep || change.action == ChangeAction::impossible) return false;
+    if (change.action == ChangeAction::create)
+        return change.type != ResourceType::topic && change.type != ResourceType::user &&
+               change.type != ResourceType::schema && change.type != ResourceType::connector;
+    if (change.type != ResourceType::topic || deletes_something(change)) return true;
+
+    const auto is_safe = [](const FieldChange& it) {
+        return it.field.starts_with(config_field_prefix) &&
+               is_safe_topic_config(it.field.substr(config_field_prefix.size()));
+    };
+    return !std::ranges::all_of(change.fields, is_safe);
+}
+
+base::Result<> check_confirmed(const std::vector<ResourceChange>& plan,
+                               const std::vector<ResourceChange>& confirmed) {
+    std::multimap<std::string_view, const ResourceChange*> by_name;
+    for (const ResourceChange& step : confirmed)
+        if (can_destroy(step)) by_name.emplace(step.name, &step);
+
+    for (const ResourceChange& step : plan) {
+        // A concurrent apply of the same document may have done a part of an update.
+        const auto covers_step = [&](const auto& entry) {
+            return deletes_something(step) ? *entry.second == step : entry.second->type == step.type;
+        };
+        const auto [first, last] = by_name.equal_range(step.name);
+        if (!can_destroy(step) || std::any_of(first, last, covers_step)) continue;
+
+        return base::Error(base::ErrorCategory::invalid_argument,
+                           fmt::format("The cluster has changed since the plan was made: {} {} would now be "
+                                       "{}. Review the new plan.",
+                                       resource_type_name(step.type), step.name,
+                                       deletes_something(step) ? "pruned" : "changed"));
+    }
+    return {};
 }
 
 std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,

@@ -2,6 +2,7 @@
 // Pure functions over the resources of clusters and documents. Any thread.
 
 #include "api/commands/resource_commands.h"
+#include "base/result.h"
 
 #include <functional>
 
@@ -27,6 +28,11 @@ std::string located_message(const ClusterResources& resources, ResourceType type
 inline constexpr std::string_view config_field_prefix = "config.";
 /// Whether the step deletes a resource, an override, a limit or a credential.
 bool deletes_something(const ResourceChange& change);
+/// True unless the step is known not to have Effect::destroys.
+bool can_destroy(const ResourceChange& change);
+/// Fails with `invalid_argument` if `plan` has a destructive step that the user did not see in `confirmed`.
+base::Result<> check_confirmed(const std::vector<ResourceChange>& plan,
+                               const std::vector<ResourceChange>& confirmed);
 
 /// Returns the steps that make `current` match `desired`, in the order in which they are applied. It is
 /// empty, or has only `keep` entries, if there is nothing to do. Without `prune`, undeclared overrides,

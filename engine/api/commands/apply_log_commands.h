@@ -22,10 +22,12 @@ struct ApplyLogEntry {
 
 /// Creates nothing. Response: ApplyLogResponse.
 struct ReadApplyLog {
+    static constexpr Effect effect = Effect::reads;
     std::vector<std::string> topics; ///< Entries without a topic are always read.
 };
 /// A `started` entry must be the only one. It fails with INVALID_UPDATE_VERSION if another apply was first.
 struct WriteApplyLog {
+    static constexpr Effect effect = Effect::changes;
     std::vector<ApplyLogEntry> entries;
 };
 

@@ -3,9 +3,11 @@
 // this folder, which lists its types, so a source depends only on the families that it uses.
 // Values only; any thread. Source: decision 0058.
 
+#include "api/commands/impact.h"
 #include "base/error.h"
 #include "base/open_variant.h"
 
+#include <concepts>
 #include <cstdint>
 #include <string>
 
@@ -24,7 +26,40 @@ struct CommandTag {
     template <class T>
     static constexpr bool accepts = is_command<T>;
 };
-using Command = base::OpenVariant<CommandTag>;
+
+/// A command declares `static constexpr Effect effect`, or `Impact impact() const` if its members matter.
+template <class T>
+concept DeclaresEffect = std::same_as<decltype(T::effect), const Effect>;
+template <class T>
+concept DeclaresImpact = std::same_as<decltype(&T::impact), Impact (T::*)() const>;
+
+class Command : public base::OpenVariant<CommandTag> {
+public:
+    Command() = default;
+    template <base::AlternativeOf<CommandTag> T>
+        requires DeclaresEffect<T> || DeclaresImpact<T>
+    Command(T value)
+        : OpenVariant(std::move(value)), impact_(&declared_impact<T>) {} // Implicit, like std::variant.
+
+    /// An empty command counts as destructive.
+    Impact impact() const { return value_size() > 0 ? impact_(*this) : Impact(); }
+
+    /// Records that the user has confirmed the impact, which a production context requires.
+    void confirm() { is_confirmed_ = true; }
+    bool is_confirmed() const { return is_confirmed_; }
+
+private:
+    template <class T>
+    static Impact declared_impact(const Command& command) {
+        if constexpr (DeclaresImpact<T>)
+            return command.get<T>().impact();
+        else
+            return {T::effect};
+    }
+
+    Impact (*impact_)(const Command&) = nullptr;
+    bool is_confirmed_ = false;
+};
 
 struct ResponseTag {
     template <class T>

@@ -23,6 +23,7 @@ struct ConfigResource {
 
 /// Response: ConfigResponse.
 struct DescribeConfig {
+    static constexpr Effect effect = Effect::reads;
     ConfigResource owner;
 };
 /// Sets each key that has a value and deletes each key that has none (IncrementalAlterConfigs).
@@ -32,6 +33,8 @@ struct AlterConfig {
     bool validate_only = false; ///< Validate the changes without applying them.
     /// For all_brokers: write every key to the static configuration, as an MSK configuration does.
     bool at_start = false;
+
+    Impact impact() const;
 };
 
 // ---- responses

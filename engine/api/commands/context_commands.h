@@ -9,13 +9,17 @@ namespace api {
 
 /// Changes the safety settings of this session. The saved context is not changed.
 struct SetSafety {
+    static constexpr Effect effect = Effect::reads;
     bool read_only = true;
     bool production = false;
 };
 /// Polls everything again as soon as possible. A session that could not connect tries again.
-struct RefreshCluster {};
+struct RefreshCluster {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Names what the user is looking at. On a large cluster, it is polled more often than the rest.
 struct SetPollingFocus {
+    static constexpr Effect effect = Effect::reads;
     std::vector<std::string> topics, groups;
 };
 

@@ -14,20 +14,25 @@ namespace api {
 
 /// Kills the node like `kill -9`: sockets are reset and nothing is flushed.
 struct KillNode {
+    static constexpr Effect effect = Effect::destroys;
     NodeRef node;
 };
 /// Performs a controlled shutdown: a broker transfers its leaderships first.
 struct StopNode {
+    static constexpr Effect effect = Effect::destroys;
     NodeRef node;
 };
 /// Starts a stopped node with the same address and disk.
 struct StartNode {
+    static constexpr Effect effect = Effect::changes;
     NodeRef node;
 };
 struct FreezeNode {
+    static constexpr Effect effect = Effect::destroys;
     NodeRef node;
 };
 struct ThawNode {
+    static constexpr Effect effect = Effect::changes;
     NodeRef node;
 };
 /// The maximum time for which acknowledged data stays unsynced. Kafka also leaves syncing to the operating
@@ -37,17 +42,20 @@ inline constexpr std::int32_t synced_within_ms = 100;
 /// Crashes every node of the AZ (of the whole cluster if `az` is empty) and discards unsynced data. If all
 /// in-sync replicas lose power, records acknowledged with acks=all can be lost.
 struct LosePower {
+    static constexpr Effect effect = Effect::destroys;
     std::string az;
 };
 
 /// Crashes the broker and deletes its folder, like the loss of its EBS volume. Records that no other replica
 /// has are lost.
 struct LoseVolume {
+    static constexpr Effect effect = Effect::destroys;
     std::int32_t broker = 0;
 };
 
 /// Sets ClusterLayout::automatic_recovery. It also applies to brokers that have already failed.
 struct SetAutomaticRecovery {
+    static constexpr Effect effect = Effect::changes;
     bool enabled = true;
     std::optional<std::int64_t> delay_ms; ///< Unset keeps the present delay.
 };
@@ -55,19 +63,23 @@ struct SetAutomaticRecovery {
 // ---- network and disks
 
 struct CutAz {
+    static constexpr Effect effect = Effect::destroys;
     std::string az;
 };
 struct HealAz {
+    static constexpr Effect effect = Effect::changes;
     std::string az;
 };
 /// Replaces the link's state in one direction or both. A state that is ok() heals the link.
 struct SetLink {
+    static constexpr Effect effect = Effect::destroys;
     std::string from_az;
     std::string to_az;
     LinkState state;
     bool both_ways = true;
 };
 struct SetDisk {
+    static constexpr Effect effect = Effect::destroys;
     NodeRef node;
     DiskState state = DiskState::ok;
     std::int32_t delay_ms = 100; ///< Used for DiskState::slow.
@@ -75,20 +87,28 @@ struct SetDisk {
 
 /// Reverts one fault.
 struct LiftFault {
+    static constexpr Effect effect = Effect::changes;
     FaultKey fault;
 };
-struct LiftAllFaults {};
+struct LiftAllFaults {
+    static constexpr Effect effect = Effect::changes;
+};
 
 /// Simulates MSK maintenance with a rolling restart that waits for full ISRs between brokers. Responds on
 /// completion, or with Failed if it was stopped.
 struct StartMaintenance {
+    static constexpr Effect effect = Effect::destroys;
     static constexpr std::int64_t max_hold_ms = 60 * 60'000;
     std::int64_t hold_ms = 0; ///< How long each broker stays down; 5 to 15 minutes on MSK.
 };
-struct StopMaintenance {};
+struct StopMaintenance {
+    static constexpr Effect effect = Effect::changes;
+};
 
 /// Clears all reported record losses (RecordLoss).
-struct DismissLosses {};
+struct DismissLosses {
+    static constexpr Effect effect = Effect::changes;
+};
 
 // ---- replicas and leaders
 
@@ -102,6 +122,8 @@ struct ReassignPartitions {
     std::vector<ReplicaMove> moves;
     std::int64_t throttle = 0;        ///< Bytes per second per broker; 0 means unthrottled.
     bool wait_for_completion = false; ///< Respond only when all target replicas are in sync.
+
+    Impact impact() const;
 };
 
 enum class ElectionKind { preferred, unclean };
@@ -112,28 +134,35 @@ struct TopicPartitionRef {
 struct ElectLeaders {
     ElectionKind kind = ElectionKind::preferred;
     std::vector<TopicPartitionRef> partitions; ///< Empty means all partitions.
+
+    Impact impact() const;
 };
 
 /// Adds a broker to the running cluster and to its document.
 struct AddBroker {
+    static constexpr Effect effect = Effect::changes;
     std::string az;
     std::int64_t storage_bytes = 0; ///< 0 uses the size of the largest existing broker.
 };
 /// Moves all replicas off the broker, stops and unregisters it, and deletes its folder. Responds on
 /// completion.
 struct RemoveBroker {
+    static constexpr Effect effect = Effect::destroys;
     std::int32_t broker = 0;
     std::int64_t throttle = 0;
 };
 /// Increases a broker's storage; as on MSK, it cannot shrink. The change is durable before the response.
 struct GrowStorage {
+    static constexpr Effect effect = Effect::changes;
     std::int32_t broker = 0;
     std::int64_t storage_bytes = 0; ///< The new size.
 };
 
 /// Writes the files that Apache Kafka needs to start on the folders of a stopped cluster. Response:
 /// ExportKafkaResponse.
-struct ExportKafka {};
+struct ExportKafka {
+    Impact impact() const { return {.effect = Effect::changes, .needs_this_machine = true}; }
+};
 
 struct ExportKafkaResponse {
     std::string folder;             ///< The folder that contains the files.

@@ -23,25 +23,32 @@ struct GroupOffset {
 
 /// Response: GroupsResponse.
 struct DescribeGroups {
+    static constexpr Effect effect = Effect::reads;
     std::string id; ///< Empty describes all groups. Only then are Group::type and Group::protocol set.
 };
 /// Commits these offsets for the group. Fails while it has members, which would overwrite them.
 struct ResetGroup {
     std::string id;
     std::vector<GroupOffset> offsets;
+
+    Impact impact() const { return destructive(Risk::reset_offsets, offsets.size(), {id}); }
 };
 /// Deletes the group and its committed offsets. Fails while it has members.
 struct DeleteGroup {
     std::string id;
+
+    Impact impact() const { return destructive(Risk::delete_groups, 1, {id}); }
 };
 /// Finds the first offset at or after the timestamp in each partition of `places`. Response: OffsetsResponse.
 struct FindOffsets {
+    static constexpr Effect effect = Effect::reads;
     std::vector<GroupOffset> places; ///< The offsets are ignored.
     std::int64_t timestamp_ms = 0;
 };
 
 /// Finds the timestamp of the next record at each position. Response: RecordTimesResponse.
 struct FindRecordTimes {
+    static constexpr Effect effect = Effect::reads;
     std::vector<GroupOffset> places;
 };
 

@@ -6,13 +6,17 @@
 namespace api {
 
 struct StartCluster {
+    static constexpr Effect effect = Effect::changes;
     /// Moves the cluster to a new address range permanently. Clients need the new bootstrap servers.
     bool new_addresses = false;
 };
 /// Stops cleanly: brokers close their logs, then the controller.
-struct StopCluster {};
+struct StopCluster {
+    static constexpr Effect effect = Effect::destroys;
+};
 /// Assigns localhost:9092 to this cluster and takes it from any other, or with `false` releases it.
 struct SetDefaultPort {
+    static constexpr Effect effect = Effect::changes;
     bool chosen = true;
 };
 

@@ -119,6 +119,8 @@ struct StartLoadGenerators {
     std::string name; ///< A number from 1 is appended if `count` is more than one.
     LoadGeneratorPlan plan;
     std::int32_t count = 1;
+
+    Impact impact() const;
 };
 
 enum class LoadGeneratorAction {
@@ -132,6 +134,8 @@ enum class LoadGeneratorAction {
 struct ControlLoadGenerator {
     std::int32_t id = 0;
     LoadGeneratorAction action = LoadGeneratorAction::pause;
+
+    Impact impact() const;
 };
 
 using LoadGeneratorCommands = base::TypeList<StartLoadGenerators, ControlLoadGenerator>;

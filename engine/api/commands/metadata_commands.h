@@ -17,11 +17,13 @@ inline constexpr std::int64_t latest_timestamp = -1, earliest_timestamp = -2;
 
 /// Response: TopicsResponse. Fails with UNKNOWN_TOPIC_OR_PARTITION if a named topic does not exist.
 struct DescribeTopics {
+    static constexpr Effect effect = Effect::reads;
     std::vector<std::string> names; ///< Empty describes all topics, including internal ones.
 };
 /// Responds when every reachable broker knows the topic and every partition has a leader. After CreateTopic,
 /// this lets a client use the topic without retries.
 struct AwaitTopic {
+    static constexpr Effect effect = Effect::reads;
     std::string name;
 };
 

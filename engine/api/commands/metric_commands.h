@@ -91,6 +91,7 @@ struct MonitoringSettings {
 
 /// Response: SeriesResponse.
 struct ReadSeries {
+    static constexpr Effect effect = Effect::reads;
     static constexpr std::size_t max_series = 12;
     static constexpr std::int32_t max_steps = 3600;
     Selection what;
@@ -103,29 +104,38 @@ struct ReadSeries {
 
 /// Response: LatestResponse.
 struct ReadLatest {
+    static constexpr Effect effect = Effect::reads;
     MetricLevel level = MetricLevel::basic;
 };
 
 /// Response: MonitoringResponse.
-struct DescribeMonitoring {};
+struct DescribeMonitoring {
+    static constexpr Effect effect = Effect::reads;
+};
 
 struct SetAlarm {
+    static constexpr Effect effect = Effect::reads;
     Alarm alarm;
     std::string replaces; ///< The name of the alarm to replace. If empty, the new name must be unused.
 };
 
 struct RemoveAlarm {
+    static constexpr Effect effect = Effect::reads;
     std::string name;
 };
 
 /// Adds the alarms that MSK recommends, unless they already exist.
-struct AddRecommendedAlarms {};
+struct AddRecommendedAlarms {
+    static constexpr Effect effect = Effect::reads;
+};
 
 struct SetOpenMonitoring {
+    static constexpr Effect effect = Effect::reads;
     bool on = true;
 };
 
 struct SetLogLevel {
+    static constexpr Effect effect = Effect::reads;
     std::string category;
     base::log::Level level = base::log::Level::info;
 };
@@ -133,10 +143,13 @@ struct SetLogLevel {
 struct DeliverLogs {
     std::string folder; ///< An absolute path; empty disables delivery.
     LogKind kind = LogKind::broker;
+
+    Impact impact() const { return {.effect = Effect::reads, .needs_this_machine = !folder.empty()}; }
 };
 
 /// Response: LogsResponse. An empty filter field matches everything.
 struct ReadLogs {
+    static constexpr Effect effect = Effect::reads;
     std::string node, category;
     base::log::Level level = base::log::Level::trace; ///< The minimum level.
     std::string text;                                 ///< A case-insensitive substring.

@@ -17,11 +17,15 @@ using ClientQuotaEntity = std::map<std::string, std::optional<std::string>>;
 // ---- commands
 
 /// Response: QuotasResponse.
-struct DescribeQuotas {};
+struct DescribeQuotas {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Sets each quota that has a value and removes each quota that has none.
 struct AlterQuota {
     ClientQuotaEntity owner;
     std::map<std::string, std::optional<double>> changes;
+
+    Impact impact() const;
 };
 
 // ---- responses

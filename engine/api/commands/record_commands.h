@@ -35,12 +35,16 @@ struct ProduceRecord {
     Compression compression = Compression::none;
     std::int16_t acks = -1;
     std::int32_t repeat = 1;
+
+    Impact impact() const;
 };
 
 /// Produces the records as fast as possible, in order within each partition. Response: one ProduceResponse,
 /// in which `done` of `repeat` records were written.
 struct ProduceRecords {
     std::vector<ProduceRecord> records; ///< All for one topic. The first record's acks and compression apply.
+
+    Impact impact() const;
 };
 
 /// How records of several partitions are merged, since Kafka orders only within a partition. `written` keeps
@@ -80,6 +84,7 @@ struct RecordPosition {
 
 /// Reads records. Response: RecordsResponse pages, the last of which has `finished` set.
 struct ScanRecords {
+    static constexpr Effect effect = Effect::reads;
     std::string topic;
     std::vector<std::int32_t> partitions; ///< Empty means all partitions.
     ScanStart start = FromNewest{};
@@ -98,6 +103,7 @@ struct ScanRecords {
 };
 /// Builds a histogram of record timestamps. Response: TimesResponse.
 struct CountByTime {
+    static constexpr Effect effect = Effect::reads;
     std::string topic;
     std::vector<std::int32_t> partitions; ///< Empty means all partitions.
     std::int32_t parts = 60;              ///< The number of buckets.
@@ -105,15 +111,18 @@ struct CountByTime {
 /// Reads a topic from its start to its current end, with bounded memory. Response: AnalysisResponse, repeated
 /// until `finished` is set.
 struct AnalyzeTopic {
+    static constexpr Effect effect = Effect::reads;
     std::string topic;
     bool resolve_schemas = false; ///< Look up the schemas that are needed to decode the keys.
 };
 /// Cancels a scan, an analysis or a repeating ProduceRecord.
 struct CancelScan {
+    static constexpr Effect effect = Effect::reads;
     RequestId scan = 0;
 };
 /// A paused scan reads nothing until it is resumed.
 struct PauseScan {
+    static constexpr Effect effect = Effect::reads;
     RequestId scan = 0;
     bool paused = true;
 };

@@ -123,9 +123,12 @@ struct ResourceChange {
 // ---- commands
 
 /// Reads the resources, without internal topics and secrets. Response: ResourcesResponse.
-struct DumpResources {};
+struct DumpResources {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Computes what ApplyResources would do, and changes nothing. Response: PlanResponse.
 struct PlanResources {
+    static constexpr Effect effect = Effect::reads;
     ClusterResources resources;
     bool prune = false; ///< Also delete the resources that are not declared.
 };
@@ -134,10 +137,12 @@ struct PlanResources {
 struct ApplyResources {
     ClusterResources resources;
     bool prune = false;
-    /// The plan that the user confirmed. If set, the command fails rather than delete anything else.
+    /// The plan that the user confirmed. If set, the command fails rather than destroy anything else.
     std::optional<std::vector<ResourceChange>> confirmed;
     /// Accepts an existing topic that has more partitions or another replication factor than declared.
     bool tolerate_drift = false;
+
+    Impact impact() const;
 };
 
 // ---- responses

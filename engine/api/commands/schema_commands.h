@@ -42,28 +42,34 @@ struct SchemaSettings {
 
 /// Starts or stops the registry of a local cluster, and saves the choice. Schemas are kept.
 struct EnableSchemaRegistry {
+    static constexpr Effect effect = Effect::changes;
     bool enabled = true;
 };
 /// Response: SubjectsResponse.
 struct ListSubjects {
+    static constexpr Effect effect = Effect::reads;
     bool include_deleted = false;
 };
 /// Response: SubjectResponse, which includes soft-deleted versions.
 struct DescribeSubject {
+    static constexpr Effect effect = Effect::reads;
     std::string subject;
 };
 /// Lists the versions that reference a version. Response: ReferrersResponse.
 struct ListSchemaReferrers {
+    static constexpr Effect effect = Effect::reads;
     SubjectVersion target;
 };
 /// Fetches a schema and its dependencies by `id`, or else by subject and version. Response: SchemaResponse.
 struct GetSchema {
+    static constexpr Effect effect = Effect::reads;
     std::optional<serde::SchemaId> id;
     std::string subject;
     std::int32_t version = serde::latest_version;
 };
 /// Response: RegisteredSchemaResponse, also if the subject already has the schema.
 struct RegisterSchema {
+    static constexpr Effect effect = Effect::changes;
     std::string subject;
     serde::SchemaDefinition definition;
     bool normalize = false;
@@ -72,6 +78,7 @@ struct RegisterSchema {
 /// Tests whether a schema is valid and compatible at the subject's level. An unknown subject is compatible.
 /// Response: SchemaCheckResponse.
 struct CheckSchema {
+    static constexpr Effect effect = Effect::reads;
     std::string subject;
     serde::SchemaDefinition definition;
 };
@@ -81,19 +88,26 @@ struct DeleteSchema {
     std::string subject;
     std::optional<std::int32_t> version;
     bool permanent = false;
+
+    Impact impact() const { return destructive(Risk::delete_schemas, 1, {subject}); }
 };
 /// Response: SchemaSettingsResponse. In this and the next two commands, an empty subject means the registry.
 struct DescribeSchemaSettings {
+    static constexpr Effect effect = Effect::reads;
     std::string subject;
 };
 struct SetSchemaCompatibility {
     std::string subject;
     std::optional<serde::CompatibilityLevel> level; ///< Unset removes the setting.
+
+    Impact impact() const { return destructive(Risk::alter_registry_settings, 1, {subject}); }
 };
 struct SetSchemaMode {
     std::string subject;
     std::optional<serde::RegistryMode> mode; ///< Unset removes the setting.
     bool force = false;                      ///< Allows IMPORT although schemas exist.
+
+    Impact impact() const { return destructive(Risk::alter_registry_settings, 1, {subject}); }
 };
 
 // ---- responses

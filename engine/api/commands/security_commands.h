@@ -18,12 +18,14 @@ namespace api {
 /// Changes the listeners with a rolling restart, whose progress is in ClusterRow::maintenance. Sending the
 /// current plan resumes an interrupted change. A stopped cluster applies it at its next start.
 struct SwitchListeners {
+    static constexpr Effect effect = Effect::destroys;
     ListenerPlan plan;
 };
 
 /// Replaces the firewall rules, such as "127.0.0.0/8:9092-9096". Existing connections stay open. Unset allows
 /// all clients; an empty list denies all.
 struct SetNetworkRules {
+    static constexpr Effect effect = Effect::destroys;
     std::optional<std::vector<std::string>> rules;
 };
 
@@ -32,6 +34,8 @@ struct UseAccount {
     /// JSON with "arn", "iam" (see iam::IdentityStore), "policy", "serverless", "threeCopies", "most" (limits
     /// by node::Rate) and "ingress" (a net::IngressPolicy). It contains secret keys.
     std::string document;
+
+    Impact impact() const { return {.effect = Effect::destroys, .needs_this_machine = true}; }
 };
 
 /// Unlocks an encrypted cluster for this session. A stopped, unencrypted cluster is encrypted with all its
@@ -39,6 +43,8 @@ struct UseAccount {
 struct UseMasterKey {
     MasterKeyLocation place;
     std::string secret; ///< The content of the keyring entry: 64 hexadecimal digits.
+
+    Impact impact() const { return {.effect = Effect::changes, .needs_this_machine = true}; }
 };
 enum class KeyAction {
     rotate,
@@ -48,31 +54,42 @@ enum class KeyAction {
     re_encrypt,        ///< Re-encrypts all files of a stopped cluster with the newest key.
 };
 struct ChangeKey {
+    static constexpr Effect effect = Effect::destroys;
     KeyAction action = KeyAction::rotate;
     std::uint32_t id = 0;   ///< Ignored by `rotate` and `re_encrypt`.
     std::int32_t days = 30; ///< The waiting period of `schedule_deletion`: 7 to 30.
 };
 /// Rewrites all files of a stopped cluster without encryption.
-struct DecryptCluster {};
+struct DecryptCluster {
+    static constexpr Effect effect = Effect::destroys;
+};
 
 enum class ScramMechanism : std::int8_t { sha_256 = 1, sha_512 = 2 };
 
 /// Response: UsersResponse.
-struct DescribeUsers {};
+struct DescribeUsers {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Adds the user, or changes the password.
 struct SetUser {
     std::string name;
     std::string password;
     ScramMechanism mechanism = ScramMechanism::sha_512; ///< MSK supports only SHA-512.
     std::int32_t iterations = 4096;                     ///< 4096 to 16384
+
+    Impact impact() const { return destructive(Risk::alter_users, 1, {name}); }
 };
 /// Deletes a SCRAM user. Existing connections stay open until they re-authenticate.
 struct RemoveUser {
     std::string name;
+
+    Impact impact() const { return destructive(Risk::alter_users, 1, {name}); }
 };
 
 /// Response: CertificatesResponse.
-struct DescribeCertificates {};
+struct DescribeCertificates {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Issues a client key and certificate and writes them, with the CA certificate, in the formats that common
 /// clients need. Response: FilesResponse.
 struct IssueCertificate {
@@ -80,9 +97,12 @@ struct IssueCertificate {
     std::int32_t days = 365;
     std::string folder;   ///< The output folder; created if missing.
     std::string password; ///< The password of the PKCS12 files; if empty, they are not written.
+
+    Impact impact() const { return {.effect = Effect::changes, .needs_this_machine = true}; }
 };
 /// Revokes a certificate, so that brokers reject it.
 struct RevokeCertificate {
+    static constexpr Effect effect = Effect::destroys;
     std::string serial;
 };
 /// Issues a replacement certificate for the same key. Response: FilesResponse.
@@ -91,26 +111,37 @@ struct RenewCertificate {
     std::int32_t days = 365;
     std::string folder;
     std::string password; ///< The password of the PKCS12 files; if empty, they are not written.
+
+    Impact impact() const { return {.effect = Effect::changes, .needs_this_machine = true}; }
 };
 /// Replaces the root CA. Nodes get new certificates immediately, and client certificates must be reissued.
 struct ImportCa {
     std::string certificate_file, key_file; ///< PEM
+
+    Impact impact() const { return {.effect = Effect::destroys, .needs_this_machine = true}; }
 };
 /// Replaces an imported certificate with one that the cluster generates.
 struct ResetCertificate {
+    static constexpr Effect effect = Effect::destroys;
     std::optional<std::int32_t>
         broker; ///< The broker of the imported certificate. Unset replaces the CA, as ImportCa does.
 };
 
 /// Response: AclsResponse.
-struct DescribeAcls {};
+struct DescribeAcls {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Adds all the ACLs or none of them.
 struct AddAcls {
     std::vector<Acl> acls;
+
+    Impact impact() const;
 };
 /// Removes the ACLs that match these exactly.
 struct RemoveAcls {
     std::vector<Acl> acls;
+
+    Impact impact() const;
 };
 
 /// An authorization check, such as whether User:alice may write to `orders` from 127.0.0.1.
@@ -123,6 +154,7 @@ struct AccessQuery {
 };
 /// Evaluates the ACLs without accessing the resources. Response: AccessResponse.
 struct CheckAccess {
+    static constexpr Effect effect = Effect::reads;
     std::vector<AccessQuery> queries;
 };
 
@@ -132,6 +164,8 @@ struct TryConnection {
     std::string user, password; ///< Used for `scram` and `sasl_plaintext`.
     std::string certificate;    ///< An optional PEM file with the client's certificate and key.
     std::string mechanism = "SCRAM-SHA-512";
+
+    Impact impact() const { return {.effect = Effect::reads, .needs_this_machine = !certificate.empty()}; }
 };
 
 // ---- responses

@@ -7,7 +7,9 @@ namespace api {
 
 /// Responds with Done once the session is connected and has delivered its first rows and events, or with
 /// Failed and the reason why it cannot connect.
-struct Ping {};
+struct Ping {
+    static constexpr Effect effect = Effect::reads;
+};
 
 using SessionCommands = base::TypeList<Ping>;
 template <base::ListedIn<SessionCommands> T>

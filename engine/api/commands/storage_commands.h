@@ -13,13 +13,19 @@ namespace api {
 /// changed only if no remote segment would be left behind.
 struct EnableTieredStorage {
     RemoteStoreConfig store;
+
+    Impact impact() const {
+        return {.effect = Effect::destroys, .needs_this_machine = store.location.starts_with('/')};
+    }
 };
 /// Sets ClusterLayout::enforce_volume_size. It takes effect without a restart.
 struct EnforceVolumeSize {
+    static constexpr Effect effect = Effect::destroys;
     bool enabled = true;
 };
 /// Injects a fault into the remote store, or lifts it with RemoteStoreState::ok.
 struct SetRemoteStore {
+    static constexpr Effect effect = Effect::destroys;
     RemoteStoreState state = RemoteStoreState::ok;
     std::int32_t delay_ms = 1000; ///< Added to each operation of a slow store.
 };

@@ -11,6 +11,7 @@ namespace api {
 
 /// Response: TrafficResponse.
 struct DescribeTraffic {
+    static constexpr Effect effect = Effect::reads;
     static constexpr std::int32_t max_window_s = 900;
     std::int32_t window_s = 60;
 };

@@ -16,6 +16,7 @@ namespace api {
 
 /// Response: TransactionsResponse.
 struct DescribeTransactions {
+    static constexpr Effect effect = Effect::reads;
     /// The partitions in which an open transaction blocks read_committed consumers. Their leaders are queried
     /// for the producers, and hanging transactions are detected only there.
     std::vector<std::pair<std::string, std::int32_t>> held_back;
@@ -25,6 +26,8 @@ struct DescribeTransactions {
 /// Aborts the open transaction and fences its producer, which must then be reinitialised.
 struct AbortTransaction {
     std::string id;
+
+    Impact impact() const { return destructive(Risk::abort_transactions, 1, {id}); }
 };
 /// Aborts a hanging transaction in one partition. The values come from Transaction and TransactionPartition.
 struct AbortHangingTransaction {
@@ -33,6 +36,8 @@ struct AbortHangingTransaction {
     std::int64_t producer_id = -1;
     std::int16_t producer_epoch = -1;
     std::int32_t coordinator_epoch = 0;
+
+    Impact impact() const { return destructive(Risk::abort_transactions, 1, {topic}); }
 };
 
 // ---- responses

@@ -73,6 +73,7 @@ struct CaptureScope {
 /// Starts or renews a capture for a limited time, so that it ends if its reader dies. Response: a
 /// WireResponse without exchanges.
 struct StartCapture {
+    static constexpr Effect effect = Effect::reads;
     std::uint64_t reader = 0; ///< Any number that is unique among the readers.
     CaptureScope scope;
     std::int32_t for_ms = 10'000; ///< 0 stops the capture.
@@ -80,6 +81,7 @@ struct StartCapture {
 
 /// Reads captured requests. Response: WireResponse.
 struct ReadWire {
+    static constexpr Effect effect = Effect::reads;
     CaptureScope scope;
     std::int16_t api = -1;
     std::string topic;   ///< A substring of the topic name.
@@ -92,21 +94,28 @@ struct ReadWire {
 /// Returns the exchange and, for a Produce, the fetches that replicated and confirmed its records. Response:
 /// WireResponse.
 struct FollowExchange {
+    static constexpr Effect effect = Effect::reads;
     std::uint64_t number = 0;
 };
 
 /// Adds a fault rule, which LiftFault removes. Response: RulesResponse with the new rule.
 struct AddRule {
+    static constexpr Effect effect = Effect::destroys;
     FaultRule rule;
 };
 
 /// Response: RulesResponse.
-struct DescribeRules {};
+struct DescribeRules {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Response: ClientsResponse.
-struct DescribeClients {};
+struct DescribeClients {
+    static constexpr Effect effect = Effect::reads;
+};
 
 /// Inspects the segment files of one replica. Response: LogFilesResponse.
 struct ReadLogFiles {
+    static constexpr Effect effect = Effect::reads;
     static constexpr std::size_t page = 500;
     std::string topic;
     std::int32_t partition = 0;

@@ -23,7 +23,7 @@ struct Context {
     std::string socks_proxy; ///< "host:port" of a SOCKS5 proxy that also resolves names. Empty for none.
     std::vector<std::uint16_t> prometheus_ports; ///< Scraped on every broker's host. MSK uses 11001.
     bool read_only = true;
-    bool production = false; ///< Every deletion then requires typing the name of what is deleted.
+    bool production = false; ///< A command with Effect::destroys then requires a typed name.
     bool operator==(const Context&) const = default;
 };
 

@@ -24,12 +24,6 @@ void add_local_services(local::FeatureHost& host) {
                                    host.find<schema_registry::SchemaRegistryService>(), declared);
 }
 
-bool only_reads(const api::Command& command) {
-    return command.is_one_of(
-        base::TypeList<api::ListConnectors, api::ListConnectPlugins, api::ValidateConnector,
-                       api::DescribeConnectorOffsets, api::PreviewConnector>());
-}
-
 std::any load_settings(const api::Context& context) {
     return connect_client(context);
 }
@@ -59,8 +53,7 @@ Feature kafka_connect_feature() {
         .local = local::Extension{.add_services = add_local_services,
                                   .data_folder = workers_folder,
                                   .certificate = "connect-worker"},
-        .external = external::Extension{external::make_feature_service<ExternalConnectors>, load_settings,
-                                        only_reads},
+        .external = external::Extension{external::make_feature_service<ExternalConnectors>, load_settings},
         .context_check = contexts::ServiceCheck{"Kafka Connect", validate_settings, test_kafka_connect},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::connector, &api::ClusterResources::connectors,

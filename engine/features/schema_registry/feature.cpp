@@ -42,11 +42,6 @@ private:
     SchemaResourceService resources_;
 };
 
-bool only_reads(const api::Command& command) {
-    return command.is_one_of(base::TypeList<api::ListSubjects, api::DescribeSubject, api::ListSchemaReferrers,
-                                            api::GetSchema, api::CheckSchema, api::DescribeSchemaSettings>());
-}
-
 std::any load_settings(const api::Context& context) {
     return registry_client(context);
 }
@@ -75,8 +70,7 @@ Feature schema_registry_feature() {
         .messages = ipc::message_types(api::SchemaCommands(), api::SchemaResponses(),
                                        base::TypeList<api::SchemaRegistryRow>()),
         .local = local::Extension{.add_services = add_local_services, .certificate = "schema-registry"},
-        .external =
-            external::Extension{external::make_feature_service<ExternalSchemas>, load_settings, only_reads},
+        .external = external::Extension{external::make_feature_service<ExternalSchemas>, load_settings},
         .context_check = contexts::ServiceCheck{"Schema registry", validate_settings, test_schema_registry},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::schema, &api::ClusterResources::schemas, compared_fields}},

@@ -16,15 +16,6 @@ void add_local_services(local::FeatureHost& host) {
     host.add<LocalSqlService>(host.find<schema_registry::SchemaRegistryService>(), declared);
 }
 
-bool only_reads(const api::Command& command) {
-    if (const auto* execute = command.get_if<api::ExecuteSql>())
-        return !api::sql_may_write(execute->statement);
-    if (const auto* enable = command.get_if<api::EnableSql>()) return enable->servers <= 0;
-    return command.is_one_of(
-        base::TypeList<api::FetchSqlRows, api::CloseSqlCursor, api::DescribeSqlCatalog, api::DiagnoseSqlQuery,
-                       api::InferSqlStream, api::InstallSql, api::CancelSqlInstall, api::ListSqlServers>());
-}
-
 std::any load_settings(const api::Context& context) {
     return sql_settings(context);
 }
@@ -59,8 +50,7 @@ Feature sql_feature() {
         .messages =
             ipc::message_types(api::SqlCommands(), api::SqlResponses(), base::TypeList<api::SqlRow>()),
         .local = local::Extension{.add_services = add_local_services, .certificate = "sql-server"},
-        .external =
-            external::Extension{external::make_feature_service<ExternalSql>, load_settings, only_reads},
+        .external = external::Extension{external::make_feature_service<ExternalSql>, load_settings},
         .context_check = contexts::ServiceCheck{"Streaming SQL", validate_settings, test_ksqldb},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::sql, &api::ClusterResources::sql, compared_fields}},

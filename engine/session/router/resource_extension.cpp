@@ -13,14 +13,9 @@ base::Result<> check_applicable(const api::PlanResponse& plan, const api::ApplyR
     for (const api::ResourceChange& change : plan.changes) {
         if (change.action == api::ResourceChange::Action::impossible)
             return base::Error(base::ErrorCategory::invalid_argument, change.note);
-        if (api::deletes_something(change) && command.confirmed &&
-            std::ranges::count(*command.confirmed, change) == 0)
-            return base::Error(base::ErrorCategory::invalid_argument,
-                               fmt::format("The cluster has changed since the plan was made: {} {} would now "
-                                           "be pruned. Review the new plan.",
-                                           api::resource_type_name(change.type), change.name));
     }
-    return {};
+    if (!command.confirmed) return {};
+    return api::check_confirmed(plan.changes, *command.confirmed);
 }
 
 } // namespace

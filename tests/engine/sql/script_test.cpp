@@ -57,6 +57,15 @@ class SqlScriptTest : public QObject {
     Q_OBJECT
 
 private slots:
+    void a_script_is_destructive_unless_each_statement_is_known_to_be_safe() {
+        const api::ExecuteSql safe{"CREATE STREAM a (x INT); INSERT INTO a VALUES (1); PAUSE q;"};
+        QCOMPARE(safe.impact().effect, api::Effect::changes);
+
+        const api::ExecuteSql script{"DEFINE s='a'; DROP STREAM ${s}; CREATE OR REPLACE STREAM b (x INT); "
+                                     "INSERT INTO c SELECT * FROM b; TRUNCATE d;"};
+        QCOMPARE(script.impact().names, (std::vector<std::string>{"A", "B", "C", ""}));
+    }
+
     void semicolons_in_quotes_and_comments_do_not_split() {
         const auto parts = api::split_sql(";-- a;\nSELECT 'é'';', `;` /*;*/; SHOW\n x -- end");
         QCOMPARE(parts.size(), 2U);
@@ -224,4 +233,5 @@ private slots:
 };
 
 RIPARIUM_TEST(SqlScriptTest)
+#include "features/sql/api/sql_commands.h"
 #include "script_test.moc"

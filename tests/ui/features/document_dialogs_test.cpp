@@ -162,7 +162,7 @@ private slots:
     void pruning_one_topic_in_production_needs_the_topics_name() {
         rig::MigrationFixture f;
         f.makeExternal(false, true);
-        openApplyDialog(f);
+        openApplyDialog(f, -1);
         f.press("prune");
         QVERIFY(changeRows(f).contains(u"Delete audit"_s));
         f.press("applyDocument");

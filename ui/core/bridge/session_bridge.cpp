@@ -3,6 +3,7 @@
 #include "api/commands/record_commands.h"
 #include "ui/core/bridge/internal_items.h"
 
+#include <QScopedValueRollback>
 #include <chrono>
 #include <utility>
 
@@ -78,13 +79,40 @@ SessionBridge::~SessionBridge() {
 }
 
 api::RequestId SessionBridge::submit(api::Command command, QObject* context, ResponseCallback onResponse) {
+    PendingRequest request{context, std::move(onResponse)};
+    if (isConfirmed_) command.confirm();
+    if (prompt_ && !command.is_confirmed() && needsConfirmation(command.impact())) {
+        submitIfConfirmed(command, request);
+        return 0;
+    }
+
     const api::RequestId request_id = session_->submit(std::move(command));
-    pendingRequests_.emplace(request_id, PendingRequest{context, std::move(onResponse)});
+    if (context) pendingRequests_.emplace(request_id, std::move(request));
     return request_id;
 }
 
 api::RequestId SessionBridge::submit(api::Command command) {
-    return session_->submit(std::move(command));
+    return submit(std::move(command), nullptr, {});
+}
+
+bool SessionBridge::needsConfirmation(const api::Impact& impact) const {
+    const auto& external = rows_.cluster.external;
+    return external && external->production && !external->read_only && impact.effect == api::Effect::destroys;
+}
+
+void SessionBridge::runConfirmed(const std::function<void()>& action) {
+    const QScopedValueRollback scope(isConfirmed_, true);
+    action();
+}
+
+void SessionBridge::submitIfConfirmed(const api::Command& command, const PendingRequest& request) {
+    prompt_(command.impact(), request.context, [this, command, request](bool confirmed) {
+        if (confirmed)
+            runConfirmed([&] { submit(command, request.context, request.onResponse); });
+        else if (request.context)
+            request.onResponse(api::Failed{base::ErrorCategory::aborted,
+                                           tr("Cancelled. The change was not made.").toStdString()});
+    });
 }
 
 void SessionBridge::setPace(Pace pace) {

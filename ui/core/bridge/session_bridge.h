@@ -31,6 +31,18 @@ public:
     /// Submits a command and ignores its responses.
     api::RequestId submit(api::Command command);
 
+    /// On a production cluster, submit() holds back a destructive command that is not confirmed, returns 0
+    /// and calls the prompt. If the user declines, the response is Failed with `aborted`.
+    using ConfirmationPrompt =
+        std::function<void(const api::Impact&, QObject* context, std::function<void(bool confirmed)> reply)>;
+    void setConfirmationPrompt(ConfirmationPrompt prompt) { prompt_ = std::move(prompt); }
+    bool needsConfirmation(const api::Impact& impact) const;
+    /// Calls `action`, for which the user has just typed a name. The commands that it submits before it
+    /// returns count as confirmed.
+    void runConfirmed(const std::function<void()>& action);
+    /// True inside runConfirmed(). A job that submits its commands later must remember this.
+    bool isConfirmed() const { return isConfirmed_; }
+
     /// All rows, for the pure functions of engine/api.
     const api::RowStore& rows() const { return rows_; }
     const api::ClusterRow& cluster() const { return rows_.cluster; }
@@ -88,10 +100,13 @@ private:
         ResponseCallback onResponse;
     };
 
+    void submitIfConfirmed(const api::Command& command, const PendingRequest& request);
     void wake();
     void deliver(const api::Response& response);
 
     std::unique_ptr<api::Session> session_;
+    ConfirmationPrompt prompt_;
+    bool isConfirmed_ = false;
     QTimer timer_;
     Pace pace_ = Pace::active;
     bool fullBatch_ = false;

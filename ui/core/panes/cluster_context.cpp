@@ -9,6 +9,7 @@
 #include "ui/core/bridge/lag_history.h"
 #include "ui/core/bridge/rate_history.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 
 #include <utility>
 
@@ -18,6 +19,8 @@ ClusterContext::ClusterContext(QString key, api::ClusterLayout layout, QString d
                                std::unique_ptr<api::Session> session, Navigator& navigator, QObject* parent)
     : QObject(parent), key_(std::move(key)), dataDir_(std::move(dataDir)), layout_(std::move(layout)),
       navigator_(navigator), bridge_(std::make_unique<SessionBridge>(std::move(session))) {
+    installConfirmationPrompt(*this);
+
     // Start recording now, whichever page is shown first.
     History::of(*bridge_);
     LagHistory::of(*bridge_);

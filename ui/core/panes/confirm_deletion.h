@@ -1,12 +1,13 @@
 #pragma once
-// Confirms deletions. On a cluster that is marked as production, the user must type the name of what is
-// deleted. UI thread.
+// Confirms deletions and, on a production cluster, every destructive change. There the user must type a name.
+// UI thread. Source: decision 0143.
 
 #include "ui/core/panes/cluster_context.h"
 
 #include <QString>
 #include <functional>
 
+class QDialog;
 class QWidget;
 
 namespace ui {
@@ -20,13 +21,20 @@ struct Deletion {
 
 /// Opens a confirmation dialog over `owner`'s window, and calls `then` if the user confirms. The dialog
 /// closes with `owner` or the cluster. Its object name is "confirmDeletion", and that of its field
-/// "typedName".
+/// "typedName". With a typed name, `then` runs in SessionBridge::runConfirmed().
 void confirmDeletion(ClusterContext& cluster, QWidget* owner, const Deletion& deletion,
                      std::function<void()> then);
 
-/// Like confirmDeletion() on a production cluster. On any other, it calls `then` at once. Use it for a
-/// deletion that can be undone, or that the user has already confirmed.
-void confirmDeletionInProduction(ClusterContext& cluster, QWidget* owner, const Deletion& deletion,
-                                 std::function<void()> then);
+/// Calls `then`, after confirmDeletion() if the cluster requires a confirmation for `impact`. The bridge asks
+/// for each single command, so use this only for a job of several commands.
+void confirmJob(ClusterContext& cluster, QWidget* owner, const api::Impact& impact,
+                std::function<void()> then);
+
+/// Opens the dialog for a destructive change to a production cluster, which need not be open. It emits
+/// accepted() once the user has typed the name.
+QDialog* promptProductionChange(const QString& clusterName, const api::Impact& impact, QWidget* window);
+
+/// Sets the ConfirmationPrompt of the cluster's bridge.
+void installConfirmationPrompt(ClusterContext& cluster);
 
 } // namespace ui

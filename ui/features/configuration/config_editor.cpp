@@ -276,32 +276,23 @@ void ConfigEditor::review() {
 }
 
 void ConfigEditor::confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then) {
-    QStringList destructiveKeys;
-    for (const auto& [key, value] : changes)
-        if (api::can_delete_records(key, value.value_or(""))) destructiveKeys << qt(key);
-    const bool deletesOverride = std::ranges::any_of(changes, [](const auto& it) { return !it.second; });
-    if (destructiveKeys.isEmpty() && !deletesOverride) return then();
-    const QString name = resource_.kind == api::ConfigResource::topic ? qt(resource_.name) : cluster_.name();
-    Deletion deletion{name, tr("Delete overrides of %1?").arg(name),
-                      tr("The keys return to their defaults. A shorter retention deletes records."),
-                      tr("Save")};
-    if (!destructiveKeys.isEmpty()) {
-        deletion.title = tr("Change the retention of %1?").arg(name);
-        deletion.consequences =
-            tr("Changing %1 can delete records permanently.").arg(destructiveKeys.join(u", "_s));
-    }
     const auto& topics = cluster_.bridge().topics();
-    if (const auto topic = topics.find({resource_.name});
-        topic != topics.end() && topic->second.remote_storage &&
-        destructiveKeys.contains(u"remote.storage.enable")) {
-        deletion.consequences = tr("All remote segments of the topic are deleted. This cannot be undone.");
-        return confirmDeletion(cluster_, this, deletion, std::move(then));
-    }
-    if (api::endangers_schemas({resource_, changes})) {
-        deletion.consequences += u' ' + schemasTopicWarning(resource_.name);
-        return confirmDeletion(cluster_, this, deletion, std::move(then));
-    }
-    confirmDeletionInProduction(cluster_, this, deletion, std::move(then));
+    const auto topic = topics.find({resource_.name});
+    const auto tiering = changes.find("remote.storage.enable");
+    const bool disablesTiering = topic != topics.end() && topic->second.remote_storage &&
+                                 tiering != changes.end() && tiering->second != "true";
+
+    const api::AlterConfig command{resource_, changes};
+    if (!disablesTiering && !api::endangers_schemas(command))
+        return confirmJob(cluster_, this, command.impact(), std::move(then));
+
+    const QString name = qt(resource_.name);
+    const QString consequences =
+        disablesTiering ? tr("All remote segments of the topic are deleted. This cannot be undone.")
+                        : schemasTopicWarning(resource_.name);
+    confirmDeletion(cluster_, this,
+                    {name, tr("Change the retention of %1?").arg(name), consequences, tr("Save")},
+                    std::move(then));
 }
 
 QString ConfigEditor::saveDisabledReason() const {

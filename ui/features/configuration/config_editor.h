@@ -39,7 +39,7 @@ private:
     void showEmptyState();
     /// Asks the broker to validate the changes without applying them.
     void check();
-    /// Calls `then`. In production, deleting an override or changing retention first needs the typed name.
+    /// Calls `then`, after a confirmation in production, or if remote segments or schemas would be deleted.
     /// A change that endangers the schemas in `_schemas` is confirmed on every cluster.
     void confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then);
     void send(const ConfigModel::Changes& changes, std::optional<ConfigModel::Changes> back);

@@ -131,9 +131,7 @@ void OffsetsTab::edit() {
     });
     dialog->openWithAction(cluster_, tr("Set offset"), [=, this, ref = connector_.ref, before = *found] {
         dialog->accept();
-        confirmDeletionInProduction(
-            cluster_, this, {qt(ref.name), tr("Edit offset"), effect, tr("Set offset")},
-            [this, ref, offset = *editedOffset(before, field->text())] { alter({ref, {offset}}); });
+        alter({ref, {*editedOffset(before, field->text())}});
     });
 }
 

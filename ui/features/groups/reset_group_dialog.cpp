@@ -3,7 +3,6 @@
 #include "api/analysis/progress.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/groups/group_page_text.h"
 
@@ -40,7 +39,8 @@ ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QW
         return planError_.isEmpty() && checkedOffsets().empty() ? tr("Select at least one partition.")
                                                                 : planError_;
     });
-    setSubmit(tr("Reset offsets"), [this] { confirmAndReset(); }, danger);
+    setSubmit(
+        tr("Reset offsets"), [this] { run(cluster_, api::ResetGroup{group_.id, checkedOffsets()}); }, danger);
     findGroups();
     form().onChange([this] { plan(); });
 }
@@ -204,15 +204,6 @@ void ResetGroupDialog::showPlan() {
     countLabel_->setText(tr("Partitions to reset: %1 of %2")
                              .arg(format::number(std::ssize(offsets)), format::number(std::ssize(places))));
     validate();
-}
-
-void ResetGroupDialog::confirmAndReset() {
-    const QString name = qt(group_.id);
-    const Deletion deletion{name, tr("Reset the offsets of %1?").arg(name),
-                            tr("The committed offsets are replaced. This cannot be undone."),
-                            tr("Reset offsets")};
-    confirmDeletionInProduction(cluster_, this, deletion,
-                                [this] { run(cluster_, api::ResetGroup{group_.id, checkedOffsets()}); });
 }
 
 } // namespace ui

@@ -39,7 +39,6 @@ private:
     /// The planned offsets of the checked partitions.
     std::vector<api::GroupOffset> checkedOffsets() const;
     void showPlan();
-    void confirmAndReset();
 
     ClusterContext& cluster_;
     api::Group group_;

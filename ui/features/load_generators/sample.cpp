@@ -2,6 +2,7 @@
 
 #include "api/commands/topic_commands.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -64,6 +65,22 @@ void startSample(ClusterContext& cluster, const std::string& topic, QWidget* win
     QMetaObject::invokeMethod(window, "showMessage", Q_ARG(QString, message));
 }
 
+void createAndStartSample(ClusterContext& cluster, const std::string& topic, QWidget* window) {
+    if (cluster.bridge().topics().contains({topic})) return startSample(cluster, topic, window);
+
+    const api::CreateTopic create{.name = topic,
+                                  .partitions = 6,
+                                  .configs = {{"retention.bytes", std::to_string(sample_retention_bytes)},
+                                              {"segment.bytes", std::to_string(sample_segment_bytes)}}};
+    const bool isConfirmed = cluster.bridge().isConfirmed();
+    cluster.bridge().submit(create, window, [=, &cluster](const api::ResponseBody& response) {
+        if (const auto* failed = response.get_if<api::Failed>())
+            return showMessageBox(window, Sample::tr("Load sample"), failureMessage(*failed));
+        const auto start = [&] { startSample(cluster, topic, window); };
+        isConfirmed ? cluster.bridge().runConfirmed(start) : start();
+    });
+}
+
 } // namespace
 
 QString sampleDisabledReason(const ClusterContext& cluster) {
@@ -79,16 +96,10 @@ QString sampleDisabledReason(const ClusterContext& cluster) {
 
 void loadSample(ClusterContext& cluster, QWidget* window) {
     const std::string topic = sampleTopicName(cluster);
-    if (cluster.bridge().topics().contains({topic})) return startSample(cluster, topic, window);
-    const api::CreateTopic create{.name = topic,
-                                  .partitions = 6,
-                                  .configs = {{"retention.bytes", std::to_string(sample_retention_bytes)},
-                                              {"segment.bytes", std::to_string(sample_segment_bytes)}}};
-    cluster.bridge().submit(create, window, [&cluster, topic, window](const api::ResponseBody& response) {
-        if (const auto* failed = response.get_if<api::Failed>())
-            return showMessageBox(window, Sample::tr("Load sample"), failureMessage(*failed));
-        startSample(cluster, topic, window);
-    });
+    const api::Impact impact =
+        api::destructive(api::Risk::start_generators, sampleCommands(cluster, topic).size());
+    confirmJob(cluster, window, impact,
+               [&cluster, topic, window] { createAndStartSample(cluster, topic, window); });
 }
 
 } // namespace ui

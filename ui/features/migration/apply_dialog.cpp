@@ -1,6 +1,5 @@
 #include "ui/features/migration/apply_dialog.h"
 
-#include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -30,18 +29,12 @@ int countPlanDeletions(const std::vector<api::ResourceChange>& plan) {
     return static_cast<int>(std::ranges::count_if(plan, api::deletes_something));
 }
 
-/// Returns the part of the step that deletes something. With `withRetention`, that includes the changes to an
-/// existing topic that can delete records.
-std::optional<api::ResourceChange> destructivePart(api::ResourceChange step, bool withRetention) {
-    if (step.action == PlanAction::remove) return step;
+/// Returns the part of the step that deletes something. In production, it returns any destructive step whole.
+std::optional<api::ResourceChange> destructivePart(api::ResourceChange step, bool isProduction) {
+    if (step.action == PlanAction::remove || (isProduction && api::can_destroy(step))) return step;
     if (step.action != PlanAction::update) return std::nullopt;
-    std::erase_if(step.fields, [withRetention](const api::FieldChange& change) {
-        const std::string_view field = change.field;
-        const bool isRetention =
-            field.starts_with(api::config_field_prefix) &&
-            api::can_delete_records(field.substr(api::config_field_prefix.size()), change.after.value_or(""));
-        return change.after && !(withRetention && isRetention);
-    });
+
+    std::erase_if(step.fields, [](const api::FieldChange& change) { return change.after.has_value(); });
     if (step.fields.empty()) return std::nullopt;
     return step;
 }
@@ -176,15 +169,15 @@ void ApplyDialog::confirmAndApply() {
     QStringList names, lines;
     for (const api::ResourceChange& step : *plan_)
         if (const auto part = destructivePart(step, cluster_.isProduction())) {
-            names << qt(part->name);
+            names << (part->type == api::ResourceType::topic ? qt(part->name) : cluster_.name());
             lines << changeText(*part, ChangeMode::plan);
         }
     if (lines.isEmpty()) return apply();
-    Deletion deletion{
-        .name = names.size() == 1 ? names.front() : cluster_.name(),
-        .title = tr("Apply these changes to %1?").arg(cluster_.name()),
-        .consequences = tr("Changing a topic’s retention or cleanup policy can delete records permanently."),
-        .actionText = tr("Apply")};
+    Deletion deletion{.name = names.size() == 1 ? names.front() : cluster_.name(),
+                      .title = tr("Apply these changes to %1?").arg(cluster_.name()),
+                      .consequences = tr("%n change(s) can delete data or lock clients out.", nullptr,
+                                         static_cast<int>(lines.size())),
+                      .actionText = tr("Apply")};
     if (const int deletions = countPlanDeletions(*plan_); deletions > 0) {
         deletion.title = tr("Apply %n deletion(s) to %1?", nullptr, deletions).arg(cluster_.name());
         const QString effects =

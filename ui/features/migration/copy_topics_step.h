@@ -24,6 +24,7 @@ public:
     std::vector<std::string> patterns() const;
     /// "3 topics, 8.2 M records, 1.9 GiB".
     QString summary() const;
+    std::size_t topicCount() const { return checkedTopics().size(); }
     /// Why the wizard cannot continue, or an empty string.
     QString problem() const;
 

@@ -1,6 +1,7 @@
 #include "ui/features/migration/copy_wizard.h"
 
 #include "ui/core/editors/copy_field.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/features/help/guide_window.h"
@@ -155,8 +156,15 @@ CopyRequest CopyWizard::request() const {
 
 void CopyWizard::next() {
     if (steps_->currentIndex() != reviewStep) return showStep(steps_->currentIndex() + 1);
-    showIndependentDialog(new CopyProgressDialog(host_.migration, request(), parentWidget()));
-    accept();
+
+    const auto start = [this] {
+        showIndependentDialog(new CopyProgressDialog(host_.migration, request(), parentWidget()));
+        accept();
+    };
+    if (!target_->isProduction()) return start();
+
+    const api::Impact impact = api::destructive(api::Risk::copy_topics, topics_->topicCount());
+    connect(promptProductionChange(target_->selectedName(), impact, this), &QDialog::accepted, this, start);
 }
 
 } // namespace ui

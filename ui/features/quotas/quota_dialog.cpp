@@ -1,6 +1,5 @@
 #include "ui/features/quotas/quota_dialog.h"
 
-#include "ui/core/panes/confirm_deletion.h"
 #include "ui/features/quotas/quota_text.h"
 
 #include <QCoreApplication>
@@ -78,17 +77,7 @@ DialogFrame* editQuota(ClusterContext& cluster, const api::Quota& before, QWidge
         return change;
     };
     dialog->addRule([=] { return command().changes.empty() ? QuotaDialog::tr("No changes.") : QString(); });
-    dialog->openWithAction(cluster, QuotaDialog::tr("Save"), [=, &cluster] {
-        const api::AlterQuota change = command();
-        const auto send = [=, &cluster] { dialog->run(cluster, change); };
-        if (std::ranges::all_of(change.changes, [](const auto& it) { return it.second.has_value(); }))
-            return send();
-        const Deletion deletion{quotaEntityName(change.owner),
-                                QuotaDialog::tr("Remove limits of %1?").arg(quotaEntityText(change.owner)),
-                                QuotaDialog::tr("The limits that you cleared are removed."),
-                                QuotaDialog::tr("Remove limits")};
-        confirmDeletionInProduction(cluster, dialog, deletion, send);
-    });
+    dialog->openWithCommand(cluster, QuotaDialog::tr("Save"), command);
     return dialog;
 }
 

@@ -80,10 +80,4 @@ QString quotaEntityText(const api::ClientQuotaEntity& owner) {
     return parts.join(u", "_s);
 }
 
-QString quotaEntityName(const api::ClientQuotaEntity& owner) {
-    for (const auto& [type, name] : owner)
-        if (name && !name->empty()) return qt(*name);
-    return u"default"_s;
-}
-
 } // namespace ui

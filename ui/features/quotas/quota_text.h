@@ -29,7 +29,4 @@ std::optional<double> parseQuota(const std::string& key, const QString& text);
 /// For example "client billing" or "user anna, default client ID".
 QString quotaEntityText(const api::ClientQuotaEntity& owner);
 
-/// The first name in the entity, or "default". The user types it to confirm a deletion.
-QString quotaEntityName(const api::ClientQuotaEntity& owner);
-
 } // namespace ui

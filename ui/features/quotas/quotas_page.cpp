@@ -1,7 +1,6 @@
 #include "ui/features/quotas/quotas_page.h"
 
 #include "ui/core/models/event_text.h"
-#include "ui/core/panes/confirm_deletion.h"
 #include "ui/features/quotas/quota_dialog.h"
 #include "ui/features/quotas/quota_text.h"
 
@@ -130,10 +129,7 @@ void QuotasPage::edit(api::Quota quota) {
 void QuotasPage::remove() {
     const api::Quota* it = current();
     if (!it || !topicAdminDisabledReason(cluster_).isEmpty()) return;
-    const Deletion deletion{quotaEntityName(it->owner),
-                            tr("Remove the quota of %1?").arg(quotaEntityText(it->owner)),
-                            tr("All its limits are removed."), tr("Remove quota")};
-    confirmDeletionInProduction(cluster_, this, deletion, [this, quota = *it] { submitRemoval(quota); });
+    submitRemoval(*it);
 }
 
 void QuotasPage::submitRemoval(const api::Quota& quota) {

@@ -6,6 +6,7 @@
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/record_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/colors.h"
@@ -423,6 +424,11 @@ void ProduceDock::loadRecord(const api::ProduceRecord& record) {
 void ProduceDock::send() {
     if (recordsToSend_ > 0 || !problem().isEmpty()) return;
     activeCommand_ = command();
+    confirmJob(cluster_, this, activeCommand_.impact(), [this] { startSending(); });
+}
+
+void ProduceDock::startSending() {
+    isConfirmed_ = cluster_.bridge().isConfirmed();
     recordsToSend_ = activeCommand_.repeat;
     recordsSent_ = 0;
     stopping_ = false;
@@ -436,7 +442,9 @@ void ProduceDock::send() {
 
 void ProduceDock::sendChunk() {
     activeCommand_.repeat = std::min(chunkSize, recordsToSend_ - recordsSent_);
-    cluster_.bridge().submit(activeCommand_, this,
+    api::Command chunk = activeCommand_;
+    if (isConfirmed_) chunk.confirm();
+    cluster_.bridge().submit(std::move(chunk), this,
                              [this](const api::ResponseBody& response) { onResponse(response); });
 }
 

@@ -55,6 +55,7 @@ private:
     QString problem() const;
     void refresh();
     void refreshDestination();
+    void startSending();
     void sendChunk();
     void onResponse(const api::ResponseBody& response);
     /// `mayBeWritten` means that the leader may have appended the record despite the error.
@@ -85,8 +86,9 @@ private:
     QLabel* resultNote_ = nullptr;
 
     api::ProduceRecord activeCommand_;
-    int recordsToSend_ = 0; ///< Records in the current send; 0 if idle.
-    int recordsSent_ = 0;   ///< Records sent in earlier chunks.
+    bool isConfirmed_ = false; ///< The user has typed a name for the current send.
+    int recordsToSend_ = 0;    ///< Records in the current send; 0 if idle.
+    int recordsSent_ = 0;      ///< Records sent in earlier chunks.
     bool stopping_ = false;
     QElapsedTimer sinceSend_;
     QTimer waitTimer_;           ///< Fires every second while there is no response.

@@ -3,6 +3,7 @@
 #include "api/commands/schema_conversions.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/models/record_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/schemas/schema_text.h"
 
@@ -168,6 +169,13 @@ QString SendManyDialog::schemaProblem() const {
 
 void SendManyDialog::send() {
     if (isSending()) return job_->stop();
+
+    const api::Impact impact =
+        api::destructive(api::Risk::write_records, recordsToResend_.size(), {settings().topic.toStdString()});
+    confirmJob(cluster_, this, impact, [this] { startJob(); });
+}
+
+void SendManyDialog::startJob() {
     delete job_;
     job_ = new Sending(cluster_, path_ ? makeFileSource(openFile()) : makeResendSource(recordsToResend_),
                        settings(), this);

@@ -39,6 +39,7 @@ private:
     QString schemaProblem() const;
     bool isSending() const { return job_ && !job_->isFinished(); }
     void send();
+    void startJob();
     void showProgress();
 
     ClusterContext& cluster_;

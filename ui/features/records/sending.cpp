@@ -127,7 +127,10 @@ void Sending::sendChunk() {
         chunk.records.resize(index); // The records before it are still sent.
     }
     if (chunk.records.empty()) return finish(problem);
-    cluster_.bridge().submit(std::move(chunk), this, [this, problem](const api::ResponseBody& response) {
+
+    api::Command command = std::move(chunk);
+    if (isConfirmed_) command.confirm();
+    cluster_.bridge().submit(std::move(command), this, [this, problem](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>()) return finish(failureMessage(*failed));
         const auto* produced = response.get_if<api::ProduceResponse>();
         if (!produced) return;

@@ -62,6 +62,7 @@ private:
     ClusterContext& cluster_;
     std::unique_ptr<RecordSource> source_;
     Settings settings_;
+    const bool isConfirmed_ = cluster_.bridge().isConfirmed();
     qint64 written_ = 0;
     QString failure_;
     bool stopping_ = false, finished_ = false;

@@ -2,7 +2,6 @@
 
 #include "api/acl_text.h"
 #include "ui/core/models/security_text.h"
-#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/access_matrix.h"
@@ -187,11 +186,6 @@ void AclsTab::allow(const std::optional<api::Acl>& proposed) {
 }
 
 void AclsTab::remove(const api::Acl& acl) {
-    const Deletion deletion{qt(acl.resource.name), tr("Remove this ACL?"), aclText(acl), tr("Remove ACL")};
-    confirmDeletionInProduction(cluster_, this, deletion, [this, acl] { submitRemoval(acl); });
-}
-
-void AclsTab::submitRemoval(const api::Acl& acl) {
     // Fetch the ACLs again, because this tab may never have been shown.
     const auto removed = [this, acl](const api::ResponseBody& response) {
         const auto* left = response.get_if<api::AclsResponse>();

@@ -25,7 +25,6 @@ public:
     void remove(const api::Acl& acl);
 
 private:
-    void submitRemoval(const api::Acl& acl);
     void buildBar();
     void buildMatrix();
     void show(std::vector<api::Acl> acls);

@@ -32,7 +32,8 @@ void SqlRunner::setStartsAtEarliest(bool earliest) {
 
 void SqlRunner::run(const std::vector<api::SqlStatement>& statements) {
     const bool wasBusy = isBusy();
-    queue_.insert(queue_.end(), statements.begin(), statements.end());
+    for (const api::SqlStatement& statement : statements)
+        queue_.push_back({statement, cluster_.bridge().isConfirmed()});
     if (!wasBusy) sendNext();
 }
 
@@ -60,11 +61,14 @@ void SqlRunner::sendNext() {
             onResult({.error = api::SqlError{failureMessage(*failed).toStdString()}});
         }
     };
-    bridge->submit(api::ExecuteSql{queue_.front().text, properties_, variables_}, bridge, received);
+
+    api::Command command = api::ExecuteSql{queue_.front().statement.text, properties_, variables_};
+    if (queue_.front().isConfirmed) command.confirm();
+    bridge->submit(std::move(command), bridge, received);
 }
 
 void SqlRunner::onResult(const api::SqlResultResponse& result) {
-    const api::SqlStatement statement = std::move(queue_.front());
+    const api::SqlStatement statement = std::move(queue_.front().statement);
     const api::SqlStatementKind kind = api::sql_statement_kind(statement.text);
     queue_.pop_front();
     if (result.error) {

@@ -30,14 +30,19 @@ signals:
     void stateChanged();
 
 private:
+    struct QueuedStatement {
+        api::SqlStatement statement;
+        bool isConfirmed = false;
+    };
+
     void sendNext();
     void onResult(const api::SqlResultResponse& result);
 
     ClusterContext& cluster_;
     SqlCursor cursor_;
-    std::deque<api::SqlStatement> queue_; ///< The first one has been sent, unless awaitsRows_.
-    bool awaitsRows_ = false;             ///< A pull query must end before the next statement.
-    int generation_ = 0;                  ///< Counts the calls of stop().
+    std::deque<QueuedStatement> queue_; ///< The first one has been sent, unless awaitsRows_.
+    bool awaitsRows_ = false;           ///< A pull query must end before the next statement.
+    int generation_ = 0;                ///< Counts the calls of stop().
     api::SqlProperties properties_, variables_;
 };
 

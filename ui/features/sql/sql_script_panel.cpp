@@ -94,9 +94,12 @@ void SqlScriptPanel::confirmAndRun(const std::vector<api::SqlStatement>& stateme
     QStringList lines = deletions.mid(0, max_listed);
     if (deletions.size() > max_listed)
         lines << tr("… and %1 more").arg(format::number(deletions.size() - max_listed));
-    confirmDeletion(cluster_, this,
-                    {cluster_.name(), tr("Run DROP or TERMINATE?"), lines.join(u'\n'), tr("Run")},
-                    [this, statements] { run(statements); });
+    confirmDeletion(
+        cluster_, this,
+        {cluster_.name(),
+         tr("Run %n statement(s) that cannot be undone?", nullptr, static_cast<int>(deletions.size())),
+         lines.join(u'\n'), tr("Run")},
+        [this, statements] { run(statements); });
 }
 
 void SqlScriptPanel::run(const std::vector<api::SqlStatement>& statements) {

@@ -50,18 +50,8 @@ QString sqlDeletionLine(std::string_view statement) {
 } // namespace
 
 QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables) {
-    using Kind = api::SqlStatementKind;
     QStringList withTopic, others;
-    api::SqlProperties properties;
-    for (const api::SqlStatement& it : script) {
-        const Kind kind = api::sql_statement_kind(it.text);
-        if (kind != Kind::setting && kind != Kind::drop && kind != Kind::terminate) continue;
-        const auto expanded = api::ExpandedSql::of(it.text, variables);
-        const std::string& text = expanded ? expanded->text() : it.text;
-        if (kind == Kind::setting) {
-            (void)api::apply_sql_setting(text, properties, variables); // Running it reports the error.
-            continue;
-        }
+    for (const std::string& text : api::destructive_sql(script, std::move(variables))) {
         const QString line = sqlDeletionLine(text);
         (line.endsWith("DELETE TOPIC;"_L1, Qt::CaseInsensitive) ? withTopic : others) << line;
     }

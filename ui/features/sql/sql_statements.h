@@ -12,7 +12,7 @@ namespace ui {
 /// server accepts. The target of an INSERT INTO query is kept, and so are all topics.
 QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std::string& name);
 
-/// Returns a script's DROP and TERMINATE statements for a confirmation: one line each, with variables
+/// Returns a script's destructive statements for a confirmation: one line each, with variables
 /// replaced and without comments. Those that delete a topic come first. `variables` are those defined before
 /// the script.
 QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables);

@@ -1,6 +1,6 @@
 #include "ui/features/storage/topic_tiering.h"
 
-#include "api/analysis/destructive_configs.h"
+#include "api/commands/config_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -75,17 +75,9 @@ void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidg
     dialog->form().addRule(fields, [fields] { return fields->problem(); });
     withName(dialog, "topicTiering")->openWithAction(cluster, verb, [=, &cluster] {
         api::AlterConfig change{{api::ConfigResource::topic, topic.name}, fields->changes()};
-        const bool canDelete = std::ranges::any_of(
-            change.changes, [](const auto& it) { return !it.second || api::can_delete_records(it.first); });
         if (!topic.remote_storage) change.changes["remote.storage.enable"] = "true";
         if (change.changes.empty()) return dialog->accept();
-        const auto send = [=, &cluster] { dialog->run(cluster, change); };
-        if (!canDelete) return send();
-        confirmDeletionInProduction(cluster, dialog,
-                                    {name, TopicTiering::tr("Change the retention of %1?").arg(name),
-                                     TopicTiering::tr("A shorter retention deletes records permanently."),
-                                     verb},
-                                    send);
+        dialog->run(cluster, change);
     });
 }
 

@@ -21,10 +21,16 @@ QWidget* openTopicDeletion(DialogFrame* dialog, ClusterContext& cluster, const a
                            const QString& verb, std::function<api::Command()> command) {
     const QString warning = serviceTopicWarning(topic.name), name = qt(topic.name);
     dialog->addText(warning, style::Tone::bad);
-    dialog->setSubmit(verb, [=, &cluster] { dialog->run(cluster, command()); }, DialogFrame::danger);
-    if (cluster.isProduction() || !warning.isEmpty() ||
-        (!cluster.bridge().cluster().data_dir_is_temporary && topic.records > 0))
-        dialog->requireTypedName(name, DeleteTopicDialog::tr("Type “%1” to confirm:").arg(name));
+
+    const bool isTyped = cluster.isProduction() || !warning.isEmpty() ||
+                         (!cluster.bridge().cluster().data_dir_is_temporary && topic.records > 0);
+    const auto send = [=, &cluster] {
+        api::Command deletion = command();
+        if (isTyped) deletion.confirm();
+        dialog->run(cluster, std::move(deletion));
+    };
+    dialog->setSubmit(verb, send, DialogFrame::danger);
+    if (isTyped) dialog->requireTypedName(name, DeleteTopicDialog::tr("Type “%1” to confirm:").arg(name));
     openDialog(cluster, dialog);
     return dialog;
 }

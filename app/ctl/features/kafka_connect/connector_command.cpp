@@ -167,12 +167,12 @@ int control_connector(const Invocation& call, ConnectorAction action, std::strin
     const auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
     const std::string name = printable(connector->ref.name);
+    const api::ControlConnector command{connector->ref, action, task, false};
     if (action == ConnectorAction::remove &&
         !confirm(call, fmt::format("Delete connector {}? Its topics and offsets are kept.", name),
-                 {connector->ref.name}))
+                 {command.impact()}))
         return exit_failed;
-    return session.execute(api::ControlConnector{connector->ref, action, task, false},
-                           fmt::format("{} connector {}.", done, name));
+    return session.execute(command, fmt::format("{} connector {}.", done, name));
 }
 
 int connector_pause(const Invocation& call) {
@@ -298,12 +298,12 @@ int connector_offsets(const Invocation& call) {
         offsets->push_back(*next);
     }
     const std::string name = printable(connector->ref.name);
+    const api::AlterConnectorOffsets command{connector->ref, *offsets, call.has("--reset")};
     if (!confirm(call, fmt::format("Change the offsets of {}? It may skip or repeat records.", name),
-                 {connector->ref.name}))
+                 {command.impact()}))
         return exit_failed;
     return session.execute(
-        api::AlterConnectorOffsets{connector->ref, *offsets, call.has("--reset")},
-        fmt::format("{} the offsets of {}.", call.has("--reset") ? "Reset" : "Changed", name));
+        command, fmt::format("{} the offsets of {}.", call.has("--reset") ? "Reset" : "Changed", name));
 }
 
 } // namespace

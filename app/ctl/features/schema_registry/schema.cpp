@@ -243,7 +243,7 @@ int schema_delete(const Invocation& call) {
                  command.permanent
                      ? fmt::format("Permanently delete {}? Records that use it may become unreadable.", what)
                      : fmt::format("Soft-delete {}?", what),
-                 {command.subject}))
+                 {command.impact()}))
         return exit_failed;
     if (!registry.request(&RegistryClient::delete_schema, command)) return registry.exit_code();
     return report_done(

@@ -80,7 +80,7 @@ private:
 
     /// Runs while the prompt waits, and a context's servers run their queries. Returns true after Ctrl+C.
     bool poll() {
-        session_.follow_read_only();
+        session_.follow_safety();
         return sql_interrupt != 0;
     }
 

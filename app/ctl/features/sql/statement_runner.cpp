@@ -1,5 +1,6 @@
 #include "app/ctl/features/sql/statement_runner.h"
 
+#include "app/ctl/external/production_guard.h"
 #include "app/ctl/features/sql/diagnostics_text.h"
 #include "app/ctl/input_file.h"
 #include "app/ctl/output.h"
@@ -83,19 +84,15 @@ int StatementRunner::run_file(const std::string& path) {
 }
 
 int StatementRunner::run_script(std::string_view text, const std::string& origin) {
+    forget_typed_names();
+    const api::ExecuteSql script{std::string(text), properties_, variables_};
+    if (!confirm_in_production(call_, {script.impact()})) return exit_failed;
+
     for (const api::SqlStatement& statement : api::split_sql(text)) {
         if (sql_interrupt) return exit_code_of_interrupt();
         if (const int code = run({origin, text, statement}); code != 0) return code;
     }
     return 0;
-}
-
-bool StatementRunner::confirm_statement(const std::string& statement) const {
-    const api::SqlStatementKind kind = api::sql_statement_kind(statement);
-    if (kind != api::SqlStatementKind::drop && kind != api::SqlStatementKind::terminate) return true;
-    std::vector<std::string> names{api::sql_target(statement)};
-    std::erase(names, "");
-    return confirm_in_production(call_, statement, names);
 }
 
 int StatementRunner::run(const Place& place) {
@@ -106,7 +103,6 @@ int StatementRunner::run(const Place& place) {
             return place.fail({.message = "Write the statement as RUN SCRIPT 'file';"});
         return run_file(tokens[2].value());
     }
-    if (!confirm_statement(sql->text())) return exit_failed;
     const auto result = session_.request<api::SqlResultResponse>(
         api::ExecuteSql{place.statement.text, properties_, variables_});
     if (!result) return place.fail_request(result.error());

@@ -26,7 +26,6 @@ public:
 private:
     struct Place;
     int run(const Place& place);
-    bool confirm_statement(const std::string& statement) const;
     int print_cursor(const api::SqlResultResponse& result, const Place& place);
     void explain_silence(const std::string& query_id, const std::string& statement);
 

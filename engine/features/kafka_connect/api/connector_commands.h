@@ -16,14 +16,18 @@ namespace api {
 
 /// Lists the connectors of all groups. The last known ones stand in for a group that is down. Response:
 /// ConnectorsResponse.
-struct ListConnectors {};
+struct ListConnectors {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Response: ConnectPluginsResponse.
 struct ListConnectPlugins {
+    static constexpr Effect effect = Effect::reads;
     std::string group;
 };
 /// Translates and validates a configuration, which needs only connector.class. Response:
 /// ConnectorValidationResponse.
 struct ValidateConnector {
+    static constexpr Effect effect = Effect::reads;
     ConnectorRef ref;
     ConnectProperties config;
 };
@@ -34,6 +38,10 @@ struct PutConnector {
     ConnectProperties config;
     bool replace = false;  ///< Otherwise an existing connector is an error.
     bool as_owner = false; ///< Only MSK Connect's reconciler may reconfigure a local connector with an ARN.
+
+    Impact impact() const {
+        return replace ? destructive(Risk::alter_connectors, 1, {ref.name}) : Impact{Effect::changes};
+    }
 };
 struct ControlConnector {
     enum class Action { pause, resume, stop, restart, restart_failed, remove };
@@ -41,9 +49,15 @@ struct ControlConnector {
     Action action = Action::restart;
     std::optional<std::int32_t> task; ///< Restarts only this task.
     bool as_owner = false;            ///< As in PutConnector. Restarts do not need it.
+
+    Impact impact() const {
+        return action == Action::remove ? destructive(Risk::alter_connectors, 1, {ref.name})
+                                        : Impact{Effect::changes};
+    }
 };
 /// Response: ConnectorOffsetsResponse.
 struct DescribeConnectorOffsets {
+    static constexpr Effect effect = Effect::reads;
     ConnectorRef ref;
 };
 /// Stops the connector, changes its offsets and restores its state.
@@ -51,10 +65,13 @@ struct AlterConnectorOffsets {
     ConnectorRef ref;
     std::vector<ConnectorOffset> offsets;
     bool reset = false; ///< Deletes all offsets instead.
+
+    Impact impact() const { return destructive(Risk::alter_connectors, 1, {ref.name}); }
 };
 /// Passes records through the configuration's converters and transforms, and writes nothing. It needs local
 /// workers. Response: ConnectorPreviewResponse.
 struct PreviewConnector {
+    static constexpr Effect effect = Effect::reads;
     ConnectorRef ref;
     ConnectProperties config;
     std::string topic;

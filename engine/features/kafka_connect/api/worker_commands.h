@@ -67,36 +67,51 @@ struct PluginPackage {
 
 /// Starts or stops the default group, and saves the choice. It downloads nothing, and connectors are kept.
 struct EnableConnect {
+    static constexpr Effect effect = Effect::changes;
     std::int32_t workers = 1; ///< 0 turns Connect off.
 };
 /// Creates or changes a named group, and responds before the workers are ready. Named groups are not saved:
 /// their owner sends them again. A change of only `workers` restarts no worker.
 struct PutWorkerGroup {
+    static constexpr Effect effect = Effect::changes;
     WorkerGroupSpec spec;
 };
 /// Responds when the workers have ended. The storage topics are kept.
 struct DeleteWorkerGroup {
+    static constexpr Effect effect = Effect::destroys;
     std::string name;
 };
 /// Response: WorkerGroupsResponse.
-struct ListWorkerGroups {};
+struct ListWorkerGroups {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Reads recent log events, with secrets masked. Response: WorkerLogResponse.
 struct ReadWorkerLog {
+    static constexpr Effect effect = Effect::reads;
     std::string group;
     std::string connector;  ///< Only the events of this connector. Empty for all.
     std::int64_t after = 0; ///< Returns the oldest events after this sequence number, or the newest if -1.
     std::int32_t max_events = 500;
 };
 /// Response: PluginPackagesResponse.
-struct ListPluginPackages {};
+struct ListPluginPackages {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Installs a plugin for the user, and the worker if it is missing. The caller must have the user's consent.
 /// It responds at the end; ListPluginPackages has the progress. The default workers then restart to load it.
 struct InstallPlugin {
     /// A name of the catalogue, Maven coordinates or an absolute path. "connect" is the worker alone.
     std::string source;
+
+    Impact impact() const {
+        return {.effect = Effect::changes, .needs_this_machine = source.starts_with('/')};
+    }
 };
-struct CancelPluginInstall {};
+struct CancelPluginInstall {
+    static constexpr Effect effect = Effect::reads;
+};
 struct RemovePlugin {
+    static constexpr Effect effect = Effect::destroys;
     std::string name;
 };
 

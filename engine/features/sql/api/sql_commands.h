@@ -14,17 +14,28 @@ namespace api {
 
 using SqlProperties = std::map<std::string, std::string>;
 
+struct SqlStatement;
+/// Returns the statements that have Effect::destroys, with their variables replaced.
+std::vector<std::string> destructive_sql(const std::vector<SqlStatement>& script, SqlProperties variables);
+
 // ---- commands
 
 /// Starts or stops the managed servers. It downloads nothing, and the statements stay in the command topic.
 struct EnableSql {
     std::int32_t servers = 1; ///< 0 turns SQL off.
+
+    Impact impact() const { return {servers > 0 ? Effect::changes : Effect::reads}; }
 };
 /// Installs the component `sql`, with the user's consent. It responds at the end; SqlRow has the progress.
-struct InstallSql {};
-struct CancelSqlInstall {};
+struct InstallSql {
+    static constexpr Effect effect = Effect::reads;
+};
+struct CancelSqlInstall {
+    static constexpr Effect effect = Effect::reads;
+};
 /// Response: SqlServersResponse.
 struct ListSqlServers {
+    static constexpr Effect effect = Effect::reads;
     std::int32_t log_lines = 0; ///< The number of recent log lines to return for each server.
 };
 
@@ -32,28 +43,36 @@ struct ListSqlServers {
 struct ExecuteSql {
     std::string statement;
     SqlProperties properties, variables; ///< From earlier SET and DEFINE statements.
+
+    /// Also accepts a whole script, so that it can be confirmed before its first statement runs.
+    Impact impact() const;
 };
 /// Returns the rows that have arrived, and waits up to a second for the first. The query is held back while
 /// its rows are not fetched, and a cursor that gets no command for a minute is closed. Response:
 /// SqlRowsResponse.
 struct FetchSqlRows {
+    static constexpr Effect effect = Effect::reads;
     std::uint64_t cursor = 0;
     std::int32_t max_rows = 1000; ///< 0 only keeps the cursor open.
 };
 struct CloseSqlCursor {
+    static constexpr Effect effect = Effect::reads;
     std::uint64_t cursor = 0;
 };
 /// Response: SqlCatalogResponse.
 struct DescribeSqlCatalog {
+    static constexpr Effect effect = Effect::reads;
     bool with_functions = false;
     bool with_properties = false; ///< Also read the properties that each query was started with.
 };
 /// Needs a server of Riparium. Response: SqlDiagnosticsResponse.
 struct DiagnoseSqlQuery {
+    static constexpr Effect effect = Effect::reads;
     std::string query_id;
 };
 /// Derives CREATE STREAM from a topic's records. Needs a server of Riparium. Response: SqlInferenceResponse.
 struct InferSqlStream {
+    static constexpr Effect effect = Effect::reads;
     std::string topic;
 };
 

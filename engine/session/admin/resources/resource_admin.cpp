@@ -220,19 +220,7 @@ base::Result<> ResourceReconciler::first_impossible() const {
 base::Result<> ResourceReconciler::check_applicable() const {
     if (const auto possible = first_impossible(); !possible) return possible;
     if (!command_.confirmed) return {};
-    std::map<std::pair<api::ResourceType, std::string>, const api::ResourceChange*> confirmed;
-    for (const api::ResourceChange& step : *command_.confirmed)
-        if (!is_kept(step)) confirmed[{step.type, step.name}] = &step;
-    for (const api::ResourceChange& step : changes_) {
-        const auto found = confirmed.find({step.type, step.name});
-        if (api::deletes_something(step) && (found == confirmed.end() || *found->second != step))
-            return base::Error(
-                base::ErrorCategory::invalid_argument,
-                fmt::format("The cluster has changed since the plan was made: {} {} would now be "
-                            "pruned. Review the new plan.",
-                            api::resource_type_name(step.type), step.name));
-    }
-    return {};
+    return api::check_confirmed(changes_, *command_.confirmed);
 }
 
 /// Polls each broker until it has every change, so that a client or a second apply sees them all. A broker

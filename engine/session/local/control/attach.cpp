@@ -1,7 +1,5 @@
 #include "session/local/control/attach.h"
 
-#include "api/commands/fault_commands.h"
-#include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "services/monitoring/monitor.h"
@@ -49,9 +47,7 @@ public:
         : remote_(std::move(remote)), folder_(std::move(folder)), refusal_(std::move(refusal)) {}
 
     api::RequestId submit(api::Command command) override {
-        if (!command.is<api::IssueCertificate>() && !command.is<api::RenewCertificate>() &&
-            !command.is<api::ImportCa>() && !command.is<api::ExportKafka>() && !command.is<api::UseAccount>())
-            return remote_->submit(std::move(command));
+        if (!command.impact().needs_this_machine) return remote_->submit(std::move(command));
         const std::lock_guard lock(mutex_);
         return *refused_.insert(remote_->submit(api::Ping{})).first;
     }

@@ -1,0 +1,115 @@
+// The impacts of the commands whose declaration takes more than one expression.
+
+#include "api/analysis/destructive_configs.h"
+#include "api/analysis/resource_diff.h"
+#include "api/commands/fault_commands.h"
+#include "api/commands/load_generator_commands.h"
+#include "api/commands/record_commands.h"
+
+#include <algorithm>
+
+namespace api {
+namespace {
+
+Impact acl_impact(Risk risk, const std::vector<Acl>& acls) {
+    Impact result = destructive(risk, acls.size());
+    for (const Acl& acl : acls) result.names.push_back(acl.principal);
+    return result;
+}
+
+bool reads_seed_file(const ApplyResources& command) {
+    if (!command.resources.topics) return false;
+    return std::ranges::any_of(*command.resources.topics, [&](const TopicSpec& topic) {
+        if (topic.seed.empty()) return false;
+        return !command.confirmed ||
+               std::ranges::count(*command.confirmed, topic.name, &ResourceChange::name) > 0;
+    });
+}
+
+} // namespace
+
+Impact AddAcls::impact() const {
+    return acl_impact(Risk::add_acls, acls);
+}
+
+Impact RemoveAcls::impact() const {
+    return acl_impact(Risk::remove_acls, acls);
+}
+
+Impact AlterConfig::impact() const {
+    if (validate_only) return {Effect::reads};
+    if (owner.kind != ConfigResource::topic) return destructive(Risk::alter_configs, changes.size());
+
+    for (const auto& [key, value] : changes)
+        if (!value || !is_safe_topic_config(key))
+            return destructive(Risk::alter_configs, changes.size(), {owner.name});
+    return {Effect::changes};
+}
+
+Impact AlterQuota::impact() const {
+    Impact result = destructive(Risk::alter_quotas, changes.size());
+    for (const auto& [type, name] : owner) result.names.push_back(name.value_or("default"));
+    return result;
+}
+
+Impact ApplyResources::impact() const {
+    Impact result{.effect = Effect::destroys, .needs_this_machine = reads_seed_file(*this)};
+    if (!confirmed) return result;
+
+    // Each topic must be named, because its records cannot be restored from a file.
+    for (const ResourceChange& step : *confirmed)
+        if (can_destroy(step)) result.names.push_back(step.type == ResourceType::topic ? step.name : "");
+
+    result.risk = Risk::apply_changes;
+    result.count = result.names.size();
+    if (result.count == 0) result.effect = Effect::changes;
+    return result;
+}
+
+Impact ReassignPartitions::impact() const {
+    Impact result = destructive(Risk::reassign_partitions, moves.size());
+    for (const ReplicaMove& move : moves)
+        if (!move.replicas.empty()) result.names.push_back(move.topic);
+
+    const bool only_cancels = result.names.empty();
+    return only_cancels ? Impact{Effect::changes} : result;
+}
+
+Impact ElectLeaders::impact() const {
+    if (kind == ElectionKind::preferred) return {Effect::changes};
+    return destructive(Risk::unclean_election, partitions.size());
+}
+
+Impact ProduceRecord::impact() const {
+    if (value && repeat <= 1 && !topic.starts_with('_')) return {Effect::changes};
+    // By convention, services such as a schema registry keep their state in topics that start with "_".
+    return destructive(Risk::write_records, static_cast<std::size_t>(repeat), {topic});
+}
+
+Impact ProduceRecords::impact() const {
+    if (records.empty()) return {Effect::changes};
+    return destructive(Risk::write_records, records.size(), {records.front().topic});
+}
+
+Impact StartLoadGenerators::impact() const {
+    if (const auto* consumer = std::get_if<ConsumerPlan>(&plan))
+        return destructive(Risk::join_groups, 1, {consumer->group});
+    return destructive(Risk::start_generators, static_cast<std::size_t>(count),
+                       {std::get<ProducerPlan>(plan).topic});
+}
+
+Impact ControlLoadGenerator::impact() const {
+    switch (action) {
+    case LoadGeneratorAction::pause:
+    case LoadGeneratorAction::stop:
+    case LoadGeneratorAction::kill:
+    case LoadGeneratorAction::forget:
+        return {Effect::reads};
+    case LoadGeneratorAction::resume:
+    case LoadGeneratorAction::start:
+        break;
+    }
+    return destructive(Risk::start_generators, 1);
+}
+
+} // namespace api
