@@ -10,6 +10,18 @@ namespace {
 
 /// A sample may be this many seconds late before its series counts as having no data.
 constexpr std::int32_t max_sample_gap_s = 2;
+/// After an outage, a metric may take this many seconds to return.
+constexpr std::int32_t outage_recovery_s = 30;
+
+/// Whether no broker is known to be active, or the cluster is known to have no controller.
+bool shows_outage(const std::vector<api::Point>& points) {
+    bool has_broker = false;
+    for (const auto& [series, value] : points) {
+        if (series.metric == "ActiveControllerCount" && value < 1) return true;
+        if (series.metric == "ActiveBrokerCount") has_broker = value >= 1;
+    }
+    return !has_broker;
+}
 
 } // namespace
 
@@ -25,6 +37,10 @@ std::vector<api::Alarm> recommended_alarms() {
                           period,
                           periods};
     };
+
+    api::Alarm unreachable = alarm("cluster-unreachable", "ActiveBrokerCount", below, 1, 1, 5);
+    unreachable.treat_missing_data = api::MissingData::breaching;
+
     return {alarm("no-active-controller", "ActiveControllerCount", below, 1, 1, 5),
             alarm("offline-partitions", "OfflinePartitionsCount", above, 0, 1, 3),
             alarm("under-min-isr", "UnderMinIsrPartitionCount", at_least, 1, 1, 3),
@@ -32,7 +48,8 @@ std::vector<api::Alarm> recommended_alarms() {
             alarm("disk-used", "KafkaDataLogsDiskUsed", above, 85, 1, 3),
             alarm("cpu-busy", "CpuIdle", below, 40, 10, 30),
             alarm("request-handlers-busy", "RequestHandlerAvgIdlePercent", below, 0.3, 10, 30),
-            alarm("client-connections", "ClientConnectionCount", above, 8000, 10, 1)};
+            alarm("client-connections", "ClientConnectionCount", above, 8000, 10, 1),
+            unreachable};
 }
 
 std::string problem_of(const api::Alarm& alarm) {
@@ -46,6 +63,20 @@ std::string problem_of(const api::Alarm& alarm) {
          alarm.webhook.find_first_of(" \r\n") != std::string::npos))
         return "The webhook URL must start with http:// or https:// and contain no spaces.";
     return {};
+}
+
+api::AlarmState state_without_data(api::MissingData treatment, api::AlarmState current) {
+    switch (treatment) {
+    case api::MissingData::ignore:
+        return current;
+    case api::MissingData::breaching:
+        return api::AlarmState::alarm;
+    case api::MissingData::not_breaching:
+        return api::AlarmState::ok;
+    case api::MissingData::missing:
+        break;
+    }
+    return api::AlarmState::insufficient_data;
 }
 
 bool AlarmEvaluator::breaches(double value) const {
@@ -64,6 +95,14 @@ bool AlarmEvaluator::take(const std::vector<api::Point>& points, std::int64_t no
         }
     for (const auto& [key, value] : second) series_states_[key].period.add(value);
     record_latest(second);
+
+    if (!second.empty())
+        outage_hold_s_ = 0;
+    else if (status_.state == api::AlarmState::alarm && shows_outage(points))
+        outage_hold_s_ = outage_recovery_s;
+    else if (outage_hold_s_ > 0)
+        --outage_hold_s_;
+
     if (++seconds_in_period_ < alarm_.period_s) return false;
     seconds_in_period_ = 0;
     const api::AlarmState before = std::exchange(status_.state, end_period());
@@ -91,13 +130,25 @@ api::Series AlarmEvaluator::qualified(api::Series series) const {
     return series;
 }
 
+api::AlarmState AlarmEvaluator::end_period_without_data() {
+    const api::MissingData treatment = alarm_.treat_missing_data;
+    breaches_ = std::min(alarm_.periods, breaches_ + 1);
+
+    if (treatment == api::MissingData::breaching && breaches_ < alarm_.periods) return status_.state;
+    if (treatment == api::MissingData::missing && outage_hold_s_ > 0) return status_.state;
+    return state_without_data(treatment, status_.state);
+}
+
 api::AlarmState AlarmEvaluator::end_period() {
     const bool resumes = status_.state == api::AlarmState::alarm && !status_.value;
+    const bool follows_breaching_gap =
+        alarm_.treat_missing_data == api::MissingData::breaching && !status_.value;
     for (auto& [series, entry] : series_states_) {
         const Tally period = std::exchange(entry.period, {});
         entry.missing = period.count > 0 ? 0 : entry.missing + alarm_.period_s;
         if (period.count == 0) continue;
         entry.value = period.of(alarm_.statistic);
+        if (follows_breaching_gap) entry.breaches = breaches_;
         if (resumes) entry.breaches = alarm_.periods;
         entry.breaches = breaches(entry.value) ? std::min(alarm_.periods, entry.breaches + 1) : 0;
     }
@@ -106,13 +157,15 @@ api::AlarmState AlarmEvaluator::end_period() {
     });
     status_.value.reset();
     status_.series = {alarm_.what.metric};
-    if (series_states_.empty()) return api::AlarmState::insufficient_data;
+    if (series_states_.empty()) return end_period_without_data();
+
     const double worse = alarm_.comparison < api::Comparison::below ? 1 : -1;
     const auto worst = std::ranges::max_element(series_states_, {}, [&](const auto& entry) {
         return std::pair(entry.second.breaches, worse * entry.second.value);
     });
     status_.series = qualified(worst->first);
     status_.value = worst->second.value;
+    breaches_ = worst->second.breaches;
     return worst->second.breaches == alarm_.periods ? api::AlarmState::alarm : api::AlarmState::ok;
 }
 

@@ -6,11 +6,15 @@
 
 namespace metrics {
 
-/// The alarms that MSK recommends and that are meaningful locally.
+/// The alarms that MSK recommends and that are meaningful locally, and one for an unreachable cluster.
 std::vector<api::Alarm> recommended_alarms();
 /// Returns why the alarm is invalid, or an empty string.
 std::string problem_of(const api::Alarm& alarm);
+/// The state of an alarm whose periods all lack data. Source: the CloudWatch User Guide, "Configuring how
+/// CloudWatch alarms treat missing data".
+api::AlarmState state_without_data(api::MissingData treatment, api::AlarmState current);
 
+/// Unlike in CloudWatch, an outage of the cluster does not turn ALARM into INSUFFICIENT_DATA (decision 0070).
 class AlarmEvaluator {
 public:
     /// REQUIRES: the alarm is valid (see problem_of()).
@@ -35,6 +39,7 @@ private:
     };
     bool breaches(double value) const;
     api::AlarmState end_period();
+    api::AlarmState end_period_without_data();
     /// Updates status_.latest from one second's value of each series.
     void record_latest(const std::map<api::Series, double>& second);
     /// Returns `series` with the fixed dimensions of the alarm's selection filled in.
@@ -45,6 +50,8 @@ private:
     std::map<api::Series, SeriesState> series_states_;
     std::int32_t seconds_in_period_ = 0;
     std::int32_t seconds_without_sample_ = 0;
+    std::int32_t breaches_ = 0;      ///< Those of the worst series, plus the periods without data since then.
+    std::int32_t outage_hold_s_ = 0; ///< For how much longer an outage explains missing data.
 };
 
 } // namespace metrics

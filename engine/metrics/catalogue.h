@@ -52,6 +52,8 @@ inline constexpr std::array<std::string_view, 4> statistic_words{"Average", "Sum
 inline constexpr std::array<std::string_view, 5> dimension_words{"none", "broker", "topic", "group",
                                                                  "partition"};
 inline constexpr std::array<std::string_view, 4> comparison_words{">", ">=", "<", "<="};
+inline constexpr std::array<std::string_view, 4> missing_data_words{"missing", "ignore", "breaching",
+                                                                    "notBreaching"};
 inline constexpr std::array<std::string_view, 3> state_words{"INSUFFICIENT_DATA", "OK", "ALARM"};
 
 } // namespace metrics

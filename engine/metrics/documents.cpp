@@ -82,12 +82,12 @@ std::string format_json_multiline(const json::object& root) {
 }
 
 api::Alarm read_alarm(base::JsonReader& reader, const json::value& value, const std::string& path) {
-    const JsonObjectReader keys{
-        reader,
-        reader.object(value, path,
-                      {"name", "metric", "by", "broker", "topic", "group", "statistic", "comparison",
-                       "threshold", "period_s", "periods", "notify", "command", "webhook"}),
-        path + '.'};
+    const JsonObjectReader keys{reader,
+                                reader.object(value, path,
+                                              {"name", "metric", "by", "broker", "topic", "group",
+                                               "statistic", "comparison", "threshold", "period_s", "periods",
+                                               "treat_missing_data", "notify", "command", "webhook"}),
+                                path + '.'};
     api::Alarm alarm{reader.text(keys.object, "name", path + ".name"), keys.selection()};
     keys.read("statistic", alarm.statistic, statistic_words);
     keys.read("comparison", alarm.comparison, comparison_words);
@@ -98,6 +98,7 @@ api::Alarm read_alarm(base::JsonReader& reader, const json::value& value, const 
         reader.fail(path + ".threshold", "a number is expected here.");
     keys.read("period_s", alarm.period_s);
     keys.read("periods", alarm.periods);
+    keys.read("treat_missing_data", alarm.treat_missing_data, missing_data_words);
     keys.read("notify", alarm.notify);
     keys.read("command", alarm.command);
     keys.read("webhook", alarm.webhook);
@@ -180,6 +181,7 @@ std::string print_settings(const api::MonitoringSettings& settings) {
                     {"threshold", base::json_number(alarm.threshold)},
                     {"period_s", alarm.period_s},
                     {"periods", alarm.periods},
+                    {"treat_missing_data", name_of_enum(missing_data_words, alarm.treat_missing_data)},
                     {"notify", alarm.notify},
                     {"command", alarm.command},
                     {"webhook", alarm.webhook}});
@@ -212,14 +214,16 @@ std::string print_alarm_state(const std::string& cluster, const api::Alarm& alar
     json::array dimensions(1, json::object{{"name", "Cluster Name"}, {"value", cluster}});
     for (const auto& [name, value] : dimensions_of(status.series))
         dimensions.push_back(json::object{{"name", name}, {"value", value}});
-    const json::object trigger{{"Namespace", "AWS/Kafka"},
-                               {"MetricName", alarm.what.metric},
-                               {"Dimensions", std::move(dimensions)},
-                               {"Statistic", name_of_enum(statistic_words, alarm.statistic)},
-                               {"ComparisonOperator", name_of_enum(operators, alarm.comparison)},
-                               {"Threshold", base::json_number(alarm.threshold)},
-                               {"Period", alarm.period_s},
-                               {"EvaluationPeriods", alarm.periods}};
+    const json::object trigger{
+        {"Namespace", "AWS/Kafka"},
+        {"MetricName", alarm.what.metric},
+        {"Dimensions", std::move(dimensions)},
+        {"Statistic", name_of_enum(statistic_words, alarm.statistic)},
+        {"ComparisonOperator", name_of_enum(operators, alarm.comparison)},
+        {"Threshold", base::json_number(alarm.threshold)},
+        {"Period", alarm.period_s},
+        {"EvaluationPeriods", alarm.periods},
+        {"TreatMissingData", name_of_enum(missing_data_words, alarm.treat_missing_data)}};
     json::object notification{{"AlarmName", alarm.name},
                               {"NewStateValue", name_of_enum(state_words, status.state)},
                               {"StateChangeTimeMs", status.since_ms},

@@ -23,6 +23,7 @@ struct PolledMetric {
 // clang-format off
 constexpr PolledMetric polled_metrics[] = {
     {"ActiveControllerCount", DataKind::quorum, "1 while the cluster reports an active controller."},
+    {"ActiveBrokerCount", DataKind::metadata, "Brokers that are online. It has no value while the cluster is unreachable."},
     {"GlobalTopicCount", DataKind::metadata, "Topics that this context may describe, including internal topics."},
     {"GlobalPartitionCount", DataKind::metadata, "Partitions of those topics, without their replicas."},
     {"OfflinePartitionsCount", DataKind::metadata, "Partitions without a leader in the cluster's metadata."},
@@ -91,6 +92,10 @@ void add_controller_point(const api::RowStore& rows, const RowFreshness& freshne
 void add_cluster_points(const api::RowStore& rows, std::vector<api::Point>& points) {
     const auto offline =
         std::ranges::count_if(rows.partitions, [](const auto& it) { return it.second.leader < 0; });
+    const auto online = std::ranges::count_if(
+        rows.brokers, [](const auto& it) { return it.second.state == api::NodeState::online; });
+
+    points.push_back({{"ActiveBrokerCount"}, static_cast<double>(online)});
     points.push_back({{"GlobalTopicCount"}, static_cast<double>(rows.topics.size())});
     points.push_back({{"GlobalPartitionCount"}, static_cast<double>(rows.partitions.size())});
     points.push_back({{"OfflinePartitionsCount"}, static_cast<double>(offline)});

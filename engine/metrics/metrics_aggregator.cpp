@@ -271,6 +271,16 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
     std::erase_if(brokers_, [this](const auto& broker) {
         return std::ranges::count(snapshot_.brokers, broker.first, &api::BrokerRow::id) == 0;
     });
+
+    // A frozen broker stays online until it is fenced, but its samples stop. One may be late.
+    const auto is_active = [this](const api::BrokerRow& row) {
+        const auto found = brokers_.find(row.id);
+        const bool reports = found != brokers_.end() && found->second.seconds_since_sample <= 0;
+        return reports && row.state == api::NodeState::online;
+    };
+    const auto active_brokers = std::ranges::count_if(snapshot_.brokers, is_active);
+    points_.push_back({{"ActiveBrokerCount"}, static_cast<double>(active_brokers)});
+
     for (const api::BrokerRow& row : snapshot_.brokers) {
         const auto found = brokers_.find(row.id);
         if (found == brokers_.end() || ++found->second.seconds_since_sample > 0) continue;

@@ -416,18 +416,21 @@ int alarm_list(const Invocation& call) {
         const api::AlarmStatus& it = response->alarms[i];
         lines += metrics::print_alarm_state(name, alarm, it) + '\n';
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
+        std::string if_missing;
+        if (alarm.treat_missing_data != api::MissingData::missing)
+            if_missing = fmt::format(
+                ", no data: {}", base::name_of_enum(metrics::missing_data_words, alarm.treat_missing_data));
         table.row({alarm.name, std::string(base::name_of_enum(metrics::state_words, it.state)),
-                   fmt::format("{} {}{} {} {} for {} x {}s",
+                   fmt::format("{} {}{} {} {} for {} x {}s{}",
                                base::name_of_enum(metrics::statistic_words, alarm.statistic),
                                alarm.what.metric, only.empty() ? "" : '(' + only + ')',
                                base::name_of_enum(metrics::comparison_words, alarm.comparison),
-                               alarm.threshold, alarm.periods, alarm.period_s),
+                               alarm.threshold, alarm.periods, alarm.period_s, if_missing),
                    it.value ? format_metric_value(*it.value) : "-", dimensions_text(it.series)});
         if (!it.action_failure.empty()) failures += fmt::format("{}: {}.\n", alarm.name, it.action_failure);
     }
-    if (selection.context && std::ranges::none_of(response->alarms, [](const api::AlarmStatus& it) {
-            return it.value.has_value();
-        }))
+    if (selection.context &&
+        std::ranges::none_of(response->alarms, [](const api::AlarmStatus& it) { return it.since_ms > 0; }))
         failures +=
             "The alarms of a context are evaluated while the window or 'ripariumctl top' has it open.\n";
     return print(call.wants_json() ? lines
@@ -448,6 +451,12 @@ int alarm_add(const Invocation& call) {
     const auto period = parse_seconds_option(call, "--period", "10s"),
                periods = positive_int_option(call, "--periods", 1);
     if (!what || !period || !periods) return exit_usage;
+
+    const auto treatment = base::parse_enum<api::MissingData>(
+        metrics::missing_data_words, call.value("--treat-missing-data").value_or("missing"));
+    if (!treatment)
+        return usage_error("--treat-missing-data must be missing, ignore, breaching or notBreaching.");
+
     const api::Alarm alarm{call.arguments[0],
                            *what,
                            statistic_of(call),
@@ -457,7 +466,8 @@ int alarm_add(const Invocation& call) {
                            *periods,
                            !call.has("--no-notify"),
                            call.value("--command").value_or(""),
-                           call.value("--webhook").value_or("")};
+                           call.value("--webhook").value_or(""),
+                           *treatment};
     return stored_session(call).execute(api::SetAlarm{alarm, call.has("--replace") ? alarm.name : ""},
                                         fmt::format("Saved alarm {}.", alarm.name));
 }
@@ -508,6 +518,7 @@ Commands metrics_commands() {
          {{"--metric", "METRIC", "Metric to evaluate"}, {"--above", "N", "Alarm if the value is > N, in the metric's unit"}, {"--at-least", "N", "Alarm if the value is >= N"},
           {"--below", "N", "Alarm if the value is < N"}, {"--at-most", "N", "Alarm if the value is <= N"}, statistic, {"--period", "TIME", "Evaluation period, at least 1s (default: 10s)"},
           {"--periods", "N", "Consecutive breaching periods required for ALARM (default: 1)"}, by, broker_filter_option, topic, group,
+          {"--treat-missing-data", "missing|ignore|breaching|notBreaching", "Without data, go to INSUFFICIENT_DATA, keep the state, go to ALARM, or go to OK (default: missing)"},
           {"--command", "TEXT", "Run this with sh, for at most 5s, on entering and leaving ALARM; RIPARIUM_ALARM holds the state as JSON"},
           {"--webhook", "URL", "POST the same JSON to this URL, retrying the latest state until it is accepted"}, {"--no-notify", "", "Do not show desktop notifications"},
           {"--replace", "", "Replace an existing alarm with this name"}},

@@ -40,6 +40,8 @@ struct Selection {
 
 enum class Comparison { above, at_least, below, at_most };
 enum class AlarmState { insufficient_data, ok, alarm };
+/// CloudWatch's TreatMissingData.
+enum class MissingData { missing, ignore, breaching, not_breaching };
 
 /// The alarm is in ALARM while a series of `what` has breached the threshold for `periods` consecutive
 /// periods.
@@ -55,6 +57,7 @@ struct Alarm {
     bool notify = true;  ///< Show a desktop notification if a window has the cluster open.
     std::string command; ///< Run by `sh -c`, with the alarm as JSON in $RIPARIUM_ALARM.
     std::string webhook; ///< A URL that receives the JSON by POST.
+    MissingData treat_missing_data = MissingData::missing; ///< Applies while no series of `what` has data.
     bool operator==(const Alarm&) const = default;
 };
 

@@ -84,6 +84,10 @@ QString conditionText(const api::Alarm& alarm) {
 }
 
 QString alarmMessage(const api::AlarmChanged& event) {
+    if (!event.value && event.state == api::AlarmState::alarm)
+        return MetricText::tr("Alarm %1: %2 has no data").arg(qt(event.name), qt(event.series.metric));
+    if (!event.value && event.state == api::AlarmState::ok)
+        return MetricText::tr("Alarm %1 is OK: %2 has no data").arg(qt(event.name), qt(event.series.metric));
     if (!event.value) return MetricText::tr("Alarm %1 has insufficient data").arg(qt(event.name));
     const QString name = seriesName(event.series),
                   what = qt(event.series.metric) + (name.isEmpty() ? QString() : u" (%1)"_s.arg(name));

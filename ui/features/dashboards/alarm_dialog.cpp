@@ -53,6 +53,14 @@ QDialog* editAlarm(ClusterContext& cluster, const api::Alarm& alarm, QWidget* wi
         form.addNumber(AlarmDialog::tr("Period length"), {1, 86'400}, alarm.period_s, u" s"_s);
     const QSpinBox* periods =
         form.addNumber(AlarmDialog::tr("Periods"), {1, 86'400}, alarm.periods, AlarmDialog::tr(" in a row"));
+
+    const auto treatments =
+        Choice::numbered({AlarmDialog::tr("Treat as missing"), AlarmDialog::tr("Ignore (keep the state)"),
+                          AlarmDialog::tr("Treat as breaching"), AlarmDialog::tr("Treat as not breaching")});
+    Choice* missingData = form.addChoice(AlarmDialog::tr("Missing data"), treatments,
+                                         static_cast<int>(alarm.treat_missing_data));
+    missingData->setToolTip(AlarmDialog::tr("How a period without data counts (TreatMissingData)"));
+
     const QCheckBox* notify = form.addCheck(AlarmDialog::tr("Notify on the desktop"), alarm.notify);
     QLineEdit* command = form.addLine(AlarmDialog::tr("Command"), qt(alarm.command),
                                       u"echo \"$RIPARIUM_ALARM\" >> ~/alarms.jsonl"_s);
@@ -65,7 +73,8 @@ QDialog* editAlarm(ClusterContext& cluster, const api::Alarm& alarm, QWidget* wi
         return api::SetAlarm{{name->text().trimmed().toStdString(), fields->selection(), fields->statistic(),
                               static_cast<api::Comparison>(comparison->number()),
                               threshold->text().remove(u' ').toDouble(), period->value(), periods->value(),
-                              notify->isChecked(), readCommand(), readWebhook()},
+                              notify->isChecked(), readCommand(), readWebhook(),
+                              static_cast<api::MissingData>(missingData->number())},
                              alarm.name};
     });
     return dialog;

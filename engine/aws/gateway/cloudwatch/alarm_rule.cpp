@@ -1,6 +1,8 @@
 #include "aws/gateway/cloudwatch/alarm_rule.h"
 
 #include "base/enum_names.h"
+#include "metrics/alarms.h"
+#include "metrics/catalogue.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -8,8 +10,9 @@
 namespace gateway {
 namespace {
 
+using api::MissingData;
+
 constexpr std::int32_t extra_alarm_periods = 2;
-constexpr std::string_view missing_data_names[] = {"missing", "ignore", "breaching", "notBreaching"};
 
 /// An alarm on one metric is treated as a list of one query.
 std::vector<aws::monitoring::MetricDataQuery> alarm_queries(const aws::monitoring::PutMetricAlarm& alarm) {
@@ -37,8 +40,8 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
     if (const auto read = base::read_json(definition, alarm, {}); !read) throw MathError{read.error().detail};
     if (alarm.metrics->size() > max_queries) throw MathError{"An alarm can have at most 20 queries."};
     AlarmRule rule{parse_queries(alarm_queries(alarm))};
-    const auto missing =
-        base::parse_enum<MissingData>(missing_data_names, alarm.treat_missing_data.value_or("missing"));
+    const auto missing = base::parse_enum<MissingData>(metrics::missing_data_words,
+                                                       alarm.treat_missing_data.value_or("missing"));
     if (!missing) throw MathError{"TreatMissingData must be breaching, notBreaching, ignore or missing."};
     rule.missing_data = *missing;
     rule.period_s = rule.queries[0].period_s;
@@ -106,16 +109,17 @@ AlarmVerdict AlarmRule::evaluate(const Datapoints& points, const TimeRange& with
             : fmt::format("{} out of the last {} datapoints were {} the threshold ({}). The latest was {}.",
                           breaches, real, words[which], threshold, points.rbegin()->second)};
     if (absent > 0)
-        verdict.reason += fmt::format(" {} of {} periods had no data, and TreatMissingData is {}.", absent,
-                                      periods, missing_data_names[static_cast<std::size_t>(missing_data)]);
-    if (breaches + (missing_data == MissingData::breaching ? absent : 0) >= datapoints_to_alarm)
+        verdict.reason +=
+            fmt::format(" {} of {} periods had no data, and TreatMissingData is {}.", absent, periods,
+                        metrics::missing_data_words[static_cast<std::size_t>(missing_data)]);
+    if (real == 0)
+        verdict.state = metrics::state_without_data(missing_data, current);
+    else if (breaches + (missing_data == MissingData::breaching ? absent : 0) >= datapoints_to_alarm)
         verdict.state = api::AlarmState::alarm;
     else if (breaches < real || missing_data >= MissingData::breaching)
         verdict.state = api::AlarmState::ok;
     else if (missing_data == MissingData::ignore)
         verdict.state = current;
-    else if (real == 0)
-        verdict.state = api::AlarmState::insufficient_data;
     else // There are too few datapoints, but all breach. They count once they are old enough.
         verdict.state = oldest_age >= datapoints_to_alarm ? api::AlarmState::alarm : current;
     return verdict;

@@ -14,14 +14,12 @@ struct AlarmVerdict {
 };
 
 struct AlarmRule {
-    enum class MissingData { missing, ignore, breaching, not_breaching };
-
     std::vector<MetricQuery> queries;
     std::size_t watched = 0; ///< The index of the query that is compared with the threshold.
     std::int32_t period_s = 60, periods = 1, datapoints_to_alarm = 1;
     api::Comparison comparison = api::Comparison::above;
     double threshold = 0;
-    MissingData missing_data = MissingData::missing;
+    api::MissingData missing_data = api::MissingData::missing;
 
     /// Reads the members of PutMetricAlarm, also from an untrusted file. Throws MathError.
     static AlarmRule parse(const base::JsonObject& definition);

@@ -47,15 +47,18 @@ bool add_cluster_copy(const Call& call, const aws::monitoring::PutMetricAlarm& i
     const ClusterMetric source = find_cluster_metric(call.gateway, call.region, query.metric);
     const auto statistic = base::parse_enum<api::Statistic>(metrics::statistic_words, query.statistic);
     if (!in.metric_name.is_set() || !source.reconciler || source.partition >= 0 || !statistic ||
-        rule.datapoints_to_alarm != rule.periods || rule.missing_data == AlarmRule::MissingData::breaching)
+        rule.datapoints_to_alarm != rule.periods)
         return false;
     const bool sums = statistic == api::Statistic::sum;
-    requests.emplace_back(
-        source.reconciler,
-        api::SetAlarm{{in.alarm_name, source.what, sums ? api::Statistic::average : *statistic,
-                       rule.comparison, rule.threshold / (sums ? std::max(1, rule.period_s / 60) : 1),
-                       rule.period_s, rule.periods},
-                      {}});
+    const api::Alarm copy{.name = in.alarm_name,
+                          .what = source.what,
+                          .statistic = sums ? api::Statistic::average : *statistic,
+                          .comparison = rule.comparison,
+                          .threshold = rule.threshold / (sums ? std::max(1, rule.period_s / 60) : 1),
+                          .period_s = rule.period_s,
+                          .periods = rule.periods,
+                          .treat_missing_data = rule.missing_data};
+    requests.emplace_back(source.reconciler, api::SetAlarm{copy, {}});
     return true;
 }
 
