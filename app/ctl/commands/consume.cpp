@@ -155,6 +155,7 @@ public:
         return writable_ ? printed : 0;
     }
     bool take(client::ScanPage page) {
+        for (const std::string& warning : page.warnings) (void)report_failure(warning);
         print(page.records);
         if (page.finished) {
             failure_ = std::move(page.failure);
@@ -230,6 +231,7 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
     what.query = consume_options.query;
     what.query.limit = no_limit; // The printer enforces --max-messages.
     what.follow = consume_options.follow;
+    what.on_warning = [](const std::string& warning) { (void)report_failure(warning); };
     std::signal(SIGPIPE, SIG_IGN); // Leave the group cleanly even if the output pipe closes.
     RecordPrinter printer(consume_options);
     std::function<void()> stop;

@@ -79,6 +79,7 @@ struct RecordPosition {
     std::int32_t partition = 0;
     std::int64_t offset = 0;
     std::int64_t time_ms = -1;
+    std::int32_t leader_epoch = -1; ///< In which the offset was valid (KIP-320); -1 if unknown.
     bool operator==(const RecordPosition&) const = default;
 };
 
@@ -178,6 +179,8 @@ struct RecordsResponse {
     /// Records since the scan began that did not match, but might have if they could have been decoded.
     std::int64_t undecodable = 0;
     std::string undecodable_reason; ///< For the first of them.
+    /// Since the last response: truncations, and records that were deleted before the scan could read them.
+    std::vector<std::string> warnings;
 };
 
 struct TimesResponse {

@@ -141,12 +141,19 @@ std::int64_t Replicator::backlog(const api::TopicRow& topic, const api::Partitio
 
 void Replicator::begin(const ClusterReconciler& source) {
     const bool earliest = starts_earliest(entry());
-    for (const auto& [key, partition] : source.rows().partitions)
-        if (const auto topic = source.rows().topics.find({key.topic}); topic != source.rows().topics.end())
-            positions_[position_key(topic->second, key.partition)] = earliest ? 0 : partition.high_watermark;
+    for (const auto& [key, partition] : source.rows().partitions) {
+        const auto topic = source.rows().topics.find({key.topic});
+        if (topic == source.rows().topics.end()) continue;
+
+        const std::string place = position_key(topic->second, key.partition);
+        positions_[place] = earliest ? partition.log_start_offset : partition.high_watermark;
+        if (positions_[place] > 0) epochs_[place] = partition.leader_epoch;
+    }
+
     for (const auto& [key, group] : source.rows().groups) entry().initial_groups.push_back(group.id);
     entry().state = ReplicatorState::running;
     entry().positions = positions_;
+    entry().epochs = epochs_;
     gateway_.save_progress();
 }
 
@@ -176,6 +183,7 @@ void Replicator::run_next_step() {
         for (auto it = source.partitions.lower_bound({topic.name, 0});
              it != source.partitions.end() && it->first.topic == topic.name; ++it) {
             const api::PartitionRow& row = it->second;
+            skip_deleted_records(row, position_key(topic, row.key.partition));
             if (row.leader >= 0 &&
                 (backlog(topic, row) > 0 || may_be_truncated(row, position_key(topic, row.key.partition))) &&
                 (!next || (next->key <= last_partition_ && row.key > last_partition_)))
@@ -187,6 +195,18 @@ void Replicator::run_next_step() {
     const std::string place =
         position_key(source.topics.at({last_partition_.topic}), last_partition_.partition);
     may_be_truncated(*next, place) ? check_truncation(*both, *next, place) : read(*both, *next, place);
+}
+
+void Replicator::skip_deleted_records(const api::PartitionRow& row, const std::string& place) {
+    const std::int64_t position = position_at(place);
+    if (row.leader < 0 || position >= row.log_start_offset) return;
+
+    gateway_.add_note("Replicator",
+                      fmt::format("Offsets {} to {} of {}-{} were deleted at the source before they were "
+                                  "replicated. Check the topic's retention.",
+                                  position, row.log_start_offset - 1, row.key.topic, row.key.partition));
+    positions_[place] = row.log_start_offset;
+    epochs_[place] = row.leader_epoch;
 }
 
 bool Replicator::may_be_truncated(const api::PartitionRow& row, const std::string& place) const {
@@ -201,7 +221,7 @@ bool Replicator::may_be_truncated(const api::PartitionRow& row, const std::strin
 void Replicator::check_truncation(const ClusterPair& both, const api::PartitionRow& row,
                                   const std::string& place) {
     constexpr std::int64_t step = 200;
-    RIPARIUM_ASSERT(epochs_.contains(place), "only a partition with copied records is checked");
+    RIPARIUM_ASSERT(epochs_.contains(place), "only a position with an epoch is checked");
     const std::int32_t epoch = epochs_.at(place);
     const std::int64_t position = position_at(place),
                        from = std::max(row.log_start_offset, std::min(position, row.high_watermark) - step);
@@ -282,6 +302,7 @@ void Replicator::read(const ClusterPair& both, const api::PartitionRow& partitio
                              copy.headers.push_back(
                                  {origin_header, std::vector<base::Byte>(here.begin(), here.end())});
                      }
+                     if (page.finished && known >= 0 && offsets.empty()) epochs_[place] = known;
                      // Transaction markers may follow the last record.
                      if (page.finished && known >= 0)
                          write(std::move(copies), std::move(offsets), std::move(epochs), place,
@@ -356,7 +377,7 @@ void Replicator::on_tick() {
 
 void Replicator::save_positions() {
     ReplicatorEntry& stored = entry();
-    if (stored.positions == positions_) return;
+    if (stored.positions == positions_ && stored.epochs == epochs_) return;
     stored.positions = positions_;
     stored.epochs = epochs_;
     for (const auto& [place, syncs] : syncs_) stored.syncs[place] = syncs.runs();

@@ -36,6 +36,8 @@ private:
     ReplicatorEntry& entry() const;
     /// The next offset to copy from a partition.
     std::int64_t position_at(const std::string& place) const;
+    /// Moves a position that is below the log start, and notes the loss in the account's journal.
+    void skip_deleted_records(const api::PartitionRow& row, const std::string& place);
     std::optional<ClusterPair> ends() const;
     bool is_copied(const api::TopicRow& topic) const;
     enum class Side { source, target };
@@ -89,7 +91,7 @@ private:
     const std::string arn_;
     std::map<std::string, std::int64_t> positions_;         ///< Next offset, by "TOPIC-ID/PARTITION".
     std::map<std::string, replication::OffsetSyncs> syncs_; ///< Same key.
-    std::map<std::string, std::int32_t> epochs_; ///< Leader epoch of the last copied record; same key.
+    std::map<std::string, std::int32_t> epochs_; ///< Leader epoch of the position (KIP-320); same key.
     /// The leader epoch of the last truncation check and the offset it reached (-1 if complete); same key.
     std::map<std::string, std::pair<std::int32_t, std::int64_t>> truncation_checks_;
     std::deque<std::function<void(const ClusterPair&)>> sync_tasks_;

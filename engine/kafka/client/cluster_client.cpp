@@ -374,6 +374,15 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
     co_return offsets;
 }
 
+Awaitable<base::Result<>> ClusterClient::State::list_offsets_at(net::Endpoint endpoint,
+                                                                std::string topic_name,
+                                                                std::vector<std::int32_t> partitions,
+                                                                std::int64_t timestamp, Offsets& found) {
+    const auto self = shared_from_this();
+    const wire::ListOffsetsRequest request = offsets_request(topic_name, partitions, timestamp, false);
+    co_return co_await request_offsets(self, endpoint, request, found);
+}
+
 Awaitable<base::Result<std::vector<PartitionOffset>>>
 ClusterClient::list_offsets(std::string topic, std::vector<std::int32_t> partitions, std::int64_t timestamp,
                             bool read_committed) {

@@ -2,6 +2,7 @@
 
 #include "io/net/completion_token.h"
 #include "kafka/client/group_session.h"
+#include "kafka/client/log_position.h"
 #include "kafka/client/scan/fetch_error.h"
 #include "kafka/client/scan/schema_resolver.h"
 
@@ -34,8 +35,8 @@ struct GroupReader::State : std::enable_shared_from_this<GroupReader::State> {
     RecordsCallback take;
     std::shared_ptr<GroupSession> session;
     boost::asio::steady_timer beat, changed; // `changed` never expires; cancelling it wakes read().
-    std::map<std::int32_t, std::int64_t> uncommitted_offsets; ///< Uncommitted positions by partition.
-    std::optional<base::TopicId> topic_id;                    ///< Of the topic that the positions belong to.
+    std::map<std::int32_t, LogPosition> uncommitted_offsets; ///< Uncommitted positions by partition.
+    std::optional<base::TopicId> topic_id;                   ///< Of the topic that the positions belong to.
     std::optional<base::Error> failure;
     bool stopping = false;
     bool reading = false, heartbeating = false; ///< Whether the scan and the heartbeat loop are running.
@@ -70,8 +71,12 @@ ScanQuery GroupReader::State::query_for(const TopicPartitions& assignment,
         query.partitions.push_back(partition);
         ScanCursor& place = query.after.emplace_back();
         place.partition = partition;
-        for (const GroupOffset& one : committed)
-            if (one.topic == topic && one.partition == partition) place.offset = one.offset;
+        place.offset = -1; // The log start.
+        for (const GroupOffset& one : committed) {
+            if (one.topic != topic || one.partition != partition) continue;
+            place.offset = one.offset;
+            place.leader_epoch = one.leader_epoch;
+        }
     }
     return query;
 }
@@ -100,6 +105,8 @@ Awaitable<base::Result<>> GroupReader::State::read(TopicPartitions assignment) {
 }
 
 void GroupReader::State::consume_page(ScanPage page) {
+    if (what.on_warning) std::ranges::for_each(page.warnings, what.on_warning);
+
     // A commit would skip the records that could not be searched during a registry outage.
     if (const auto& schemas = what.query.schemas;
         schemas && schemas->is_unavailable() && schemas->undecodable > 0) {
@@ -108,15 +115,16 @@ void GroupReader::State::consume_page(ScanPage page) {
                               "The search needs the schema registry. " + schemas->undecodable_reason);
     }
     const std::size_t taken = page.records.empty() || stopping ? 0 : take(page.records);
-    for (std::size_t i = 0; i < taken; ++i)
-        uncommitted_offsets[page.records[i].partition] = page.records[i].offset + 1;
+    for (const ScanRecord& record : std::span(page.records).first(taken))
+        uncommitted_offsets[record.partition] = {record.partition, record.offset + 1, record.leader_epoch};
     if (taken < page.records.size()) stopping = true;
     if (page.finished) {
         reading = false;
         if (!failure) failure = std::move(page.failure);
         // Also skip the filtered records and transaction markers after the last match.
         if (page.next.empty() && !page.cancelled && !failure && !stopping)
-            for (const ScanCursor& end : page.ends) uncommitted_offsets[end.partition] = end.offset;
+            for (const ScanCursor& end : page.ends)
+                uncommitted_offsets[end.partition] = {end.partition, end.offset, end.leader_epoch};
     }
     changed.cancel();
 }
@@ -159,11 +167,12 @@ Awaitable<base::Result<>> GroupReader::State::commit() {
         co_return *failure;
     }
     std::vector<GroupOffset> offsets;
-    for (const auto& [partition, offset] : places) {
+    for (const auto& [partition, position] : places) {
         GroupOffset& one = offsets.emplace_back();
         one.topic = what.query.topic;
         one.partition = partition;
-        one.offset = offset;
+        one.offset = position.offset;
+        one.leader_epoch = position.leader_epoch;
     }
     const auto done =
         co_await commit_group_offsets(client, what.group, std::move(offsets), session->identity());

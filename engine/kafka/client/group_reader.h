@@ -12,6 +12,7 @@ struct GroupReaderOptions {
     std::string group;
     ScanQuery query;     ///< Topic, filters and isolation. The group sets partitions and offsets.
     bool follow = false; ///< If false, stops at the end offsets as of assignment.
+    std::function<void(const std::string&)> on_warning; ///< Optional. See ScanPage::warnings.
 
     GroupReaderOptions() = default;
 };

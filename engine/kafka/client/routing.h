@@ -88,6 +88,11 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     Awaitable<base::Result<std::vector<PartitionOffset>>>
     list_offsets(std::string topic_name, std::vector<std::int32_t> partitions, std::int64_t timestamp,
                  bool read_committed, std::vector<std::int32_t>* offline = nullptr);
+    /// Makes one attempt on the leader of `partitions`, with read_uncommitted, and adds the results to
+    /// `found`.
+    Awaitable<base::Result<>> list_offsets_at(net::Endpoint endpoint, std::string topic_name,
+                                              std::vector<std::int32_t> partitions, std::int64_t timestamp,
+                                              std::map<std::int32_t, PartitionOffset>& found);
     base::Result<net::Endpoint> endpoint_of(std::int32_t node) const;
     /// Invalidates the topic's cached metadata.
     void invalidate_topic(const std::string& topic_name) { topics.erase(topic_name); }

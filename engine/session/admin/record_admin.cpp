@@ -102,7 +102,7 @@ api::Record to_api(client::ScanRecord& from) {
 std::vector<api::RecordPosition> to_api(const std::vector<client::ScanCursor>& from) {
     std::vector<api::RecordPosition> places;
     for (const client::ScanCursor& place : from)
-        places.push_back({place.partition, place.offset, place.time_ms});
+        places.push_back({place.partition, place.offset, place.time_ms, place.leader_epoch});
     return places;
 }
 
@@ -113,6 +113,7 @@ std::vector<client::ScanCursor> to_client(const std::vector<api::RecordPosition>
         place.partition = it.partition;
         place.offset = it.offset;
         place.time_ms = it.time_ms;
+        place.leader_epoch = it.leader_epoch;
     }
     return places;
 }
@@ -126,6 +127,7 @@ api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* sche
     api::RecordsResponse response;
     for (client::ScanRecord& record : page.records) response.records.push_back(to_api(record));
     response.scanned = page.scanned;
+    response.warnings = std::move(page.warnings);
     response.matched = page.matched;
     response.total = page.total;
     response.bytes_read = page.bytes_read;

@@ -329,7 +329,9 @@ void RecordsTab::onPage(const api::RecordsResponse& page) {
     viewSettings_.recordDecoder().addSchemas(page.schemas);
     if (!page.schemas.empty()) model_.setDecoder(viewSettings_.recordDecoder());
     model_.append(page.records);
+    const auto warnings = page.warnings.empty() ? lastResponse_.warnings : page.warnings;
     lastResponse_ = page;
+    lastResponse_.warnings = warnings;
     lastResponse_.records.clear();
     lastResponse_.cancelled = lastResponse_.cancelled || stopped;
     if (page.finished) {
@@ -374,6 +376,7 @@ QString RecordsTab::statusText() const {
     if (!failure_.isEmpty()) return failure_;
     if (!started_ || !rejectReason_.isEmpty()) return {};
     QStringList parts;
+    if (!lastResponse_.warnings.empty()) parts << qt(lastResponse_.warnings.back());
     if (lastResponse_.undecodable > 0) parts << undecodableText(lastResponse_);
     if (interrupted_ || isEdited()) parts << tr("previous result");
     if (!scanId_ && !std::holds_alternative<api::LiveTail>(request_.start))
@@ -453,7 +456,8 @@ bool RecordsTab::isEdited() const {
 }
 
 void RecordsTab::refreshNotice() {
-    statusLine_->setText(statusText(), !failure_.isEmpty() || lastResponse_.undecodable > 0);
+    statusLine_->setText(statusText(), !failure_.isEmpty() || lastResponse_.undecodable > 0 ||
+                                           !lastResponse_.warnings.empty());
     const QString old = tr("The table shows the previous result.");
     const bool tailing = scanBar_->isTailing();
     const QString problem = tailing ? scanBar_->filterProblem() : scanBar_->problem();

@@ -1,7 +1,9 @@
 #include "features/schema_registry/server/schemas_log.h"
 
 #include "api/commands/schema_commands.h"
+#include "base/log.h"
 #include "io/net/completion_token.h"
+#include "kafka/client/position_check.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -56,12 +58,20 @@ client::Awaitable<base::Result<>> SchemasLog::catch_up() {
     const base::TopicId current = connection_.topic_id();
     if (std::exchange(topic_id_, current) != current) reset();
     if (current.is_zero()) co_return base::Result<>();
-    const std::vector<std::int32_t> partitions(1, 0);
-    const auto ends = co_await client->list_offsets(topic_name, partitions, client::latest);
-    if (!ends) co_return ends.error();
-    const std::int64_t end = ends->at(0).offset;
-    if (end < position_) reset();
-    if (end == position_) co_return base::Result<>();
+
+    const std::vector<client::LogPosition> positions{{0, position_, leader_epoch_}};
+    const auto checks = co_await client::check_positions(client->state(), topic_name, positions);
+    if (!checks) co_return checks.error();
+
+    const client::PositionCheck& check = checks->at(0);
+    if (check.truncated_to(position_)) {
+        base::log::warn("cluster", "Schema registry: {}",
+                        client::describe_position_change(topic_name, positions[0], check.log_start));
+        reset();
+    }
+    leader_epoch_ = check.leader_epoch;
+
+    if (check.high_watermark == position_) co_return base::Result<>();
     co_return co_await read_new_records(client);
 }
 
@@ -76,7 +86,7 @@ client::Awaitable<base::Result<>> SchemasLog::read_new_records(Client client) {
     base::Result<> result;
     boost::asio::steady_timer finished(loop_.context(), boost::asio::steady_timer::time_point::max());
     client::Scan::start(*client, std::move(query), [&](const client::ScanPage& page) {
-        deliver(page);
+        if (!deliver(page)) result = base::Error(kafka::ErrorCode::fenced_leader_epoch);
         if (page.failure) result = *page.failure;
         if (page.finished) finished.cancel();
     });
@@ -84,14 +94,17 @@ client::Awaitable<base::Result<>> SchemasLog::read_new_records(Client client) {
     co_return result;
 }
 
-void SchemasLog::deliver(const client::ScanPage& page) {
+bool SchemasLog::deliver(const client::ScanPage& page) {
     for (const client::ScanRecord& record : page.records) {
+        if (record.leader_epoch > leader_epoch_) return false;
+
         EncodedRecord encoded;
         if (record.key) encoded.key = base::as_text(record.key->bytes());
         if (record.value) encoded.value = base::as_text(record.value->bytes());
         callbacks_.on_record(record.offset, encoded);
         position_ = record.offset + 1;
     }
+    return true;
 }
 
 client::Awaitable<base::Result<>> SchemasLog::create_topic(Client client) {

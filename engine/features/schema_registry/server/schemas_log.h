@@ -38,7 +38,8 @@ private:
     using Client = std::shared_ptr<client::ClusterClient>;
     client::Awaitable<base::Result<>> create_topic(Client client);
     client::Awaitable<base::Result<>> read_new_records(Client client);
-    void deliver(const client::ScanPage& page);
+    /// Returns false at a record of a later leader, with which the position has not been checked yet.
+    bool deliver(const client::ScanPage& page);
     void reset();
 
     net::Loop& loop_;
@@ -47,7 +48,8 @@ private:
     LogConnection connection_;
     Client client_;
     base::TopicId topic_id_;
-    std::int64_t position_ = 0; ///< The next offset to read.
+    std::int64_t position_ = 0;      ///< The next offset to read.
+    std::int32_t leader_epoch_ = -1; ///< In which `position_` is valid (KIP-320).
 };
 
 } // namespace schema_registry

@@ -29,6 +29,25 @@ bool is_of_other_type(const base::Error& error) {
            error.code == kafka::ErrorCode::unsupported_version;
 }
 
+/// Gives each offset without a leader epoch that of its partition (KIP-320).
+Awaitable<base::Result<>> add_leader_epochs(StatePtr state, std::vector<GroupOffset>& offsets) {
+    std::map<std::string, std::vector<GroupOffset*>> by_topic;
+    for (GroupOffset& offset : offsets)
+        if (offset.leader_epoch < 0) by_topic[offset.topic].push_back(&offset);
+
+    for (const auto& [name, of_topic] : by_topic) {
+        state->invalidate_topic(name);
+        const auto topic = co_await state->topic(name);
+        if (!topic) co_return topic.error();
+
+        for (GroupOffset* offset : of_topic) {
+            const auto partition = std::ranges::find(topic->partitions, offset->partition, &Partition::index);
+            if (partition != topic->partitions.end()) offset->leader_epoch = partition->leader_epoch;
+        }
+    }
+    co_return base::Result<>();
+}
+
 } // namespace
 
 Awaitable<base::Result<std::vector<GroupRow>>> list_groups(const ClusterClient& cluster) {
@@ -109,6 +128,11 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
 Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std::string id,
                                                std::vector<GroupOffset> offsets, GroupIdentity who) {
     const StatePtr state = cluster.state();
+    if (who.member.empty()) {
+        const auto added = co_await add_leader_epochs(state, offsets);
+        if (!added) co_return added;
+    }
+
     wire::OffsetCommitRequest request;
     request.group_id = id;
     request.member_id = who.member;

@@ -58,6 +58,7 @@ Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluste
 Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterClient& cluster, std::string id,
                                                                 bool stable = false);
 /// Commits offsets. An admin commit fails with UNKNOWN_MEMBER_ID while the group has members.
+/// Its offsets get their partitions' current leader epochs, so that consumers detect a later truncation.
 Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std::string id,
                                                std::vector<GroupOffset> offsets, GroupIdentity who = {});
 /// Deletes an empty group. Fails with NON_EMPTY_GROUP or GROUP_ID_NOT_FOUND.

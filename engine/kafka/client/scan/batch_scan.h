@@ -19,6 +19,7 @@ struct ScanPosition {
     std::int32_t partition = 0;
     std::int64_t next = 0;
     std::int64_t end = 0;
+    std::int32_t leader_epoch = -1;           ///< In which `next` is valid. A later leader refuses the fetch.
     std::int64_t reached_ms = min_time_ms;    ///< Highest timestamp so far; no later record ranks lower.
     std::int64_t first_ms = max_time_ms;      ///< Sort key of the first record read.
     std::vector<ScanCursor> seen;             ///< Earlier end offsets and their times, sorted.

@@ -108,7 +108,7 @@ std::int64_t Scan::State::unread_offsets() const {
 
 void Scan::State::emit_page_if_due() {
     if (is_finished || (paused && !cancelled)) return;
-    const bool has_progress = !ready.empty() || scanned != shown_scanned || read_to_end;
+    const bool has_progress = !ready.empty() || !warnings.empty() || scanned != shown_scanned || read_to_end;
     if (!has_progress) return;
     const base::Instant now = std::chrono::steady_clock::now();
     // Progress-only pages are rate-limited; the last page is not.
@@ -123,6 +123,7 @@ void Scan::State::emit_page_if_due() {
         ready.pop_front();
     }
     page.scanned = shown_scanned = scanned;
+    page.warnings = std::exchange(warnings, {});
     page.matched = matched;
     page.total = total;
     if (query.on_record) page.offsets_left = unread_offsets();

@@ -21,6 +21,7 @@ struct ScanCursor {
     std::int32_t partition = 0;
     std::int64_t offset = 0;
     std::int64_t time_ms = -1;
+    std::int32_t leader_epoch = -1; ///< As in LogPosition.
 
     ScanCursor() = default;
     bool operator==(const ScanCursor&) const = default;
@@ -99,6 +100,8 @@ struct ScanPage {
     std::vector<ScanCursor> next;       ///< Last page: the cursor, or empty at the end.
     std::vector<ScanCursor> ends;       ///< Last page: the end offsets at the scan's start,
                                         ///< preceded by the starts of replayed runs.
+    /// Since the last page: truncations, and records that were deleted before the scan could read them.
+    std::vector<std::string> warnings;
 
     ScanPage() = default;
 };

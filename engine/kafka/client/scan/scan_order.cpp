@@ -27,6 +27,7 @@ void Merge::advance_lane(Lane& lane, const ScanPosition& position) {
     lane.reached.partition = position.partition;
     lane.reached.offset = position.next;
     lane.reached.time_ms = position.reached_ms;
+    lane.reached.leader_epoch = position.leader_epoch;
     lane.done = position.done();
 }
 

@@ -1,6 +1,7 @@
 // Selects the offsets that a scan reads: forwards until the limit, or backwards until the newest records are
 // certain.
 
+#include "kafka/client/position_check.h"
 #include "kafka/client/scan/scan_state.h"
 
 #include <algorithm>
@@ -15,6 +16,36 @@ template <class Places>
 auto find_by_partition(Places& places, std::int32_t partition) {
     return std::find_if(places.begin(), places.end(),
                         [&](const auto& place) { return place.partition == partition; });
+}
+
+/// Moves the cursors of `query.after` that the logs no longer contain, and adds a warning for each.
+Awaitable<base::Result<>> check_cursors(std::shared_ptr<ClusterClient::State> cluster,
+                                        const std::vector<Scan::State::Range>& ranges, ScanQuery& query,
+                                        std::vector<std::string>& warnings) {
+    std::vector<LogPosition> doubtful;
+    for (const Scan::State::Range& range : ranges) {
+        const auto cursor = find_by_partition(query.after, range.partition);
+        if (cursor == query.after.end()) continue;
+        if (cursor->offset < 0) cursor->offset = range.first;
+        if (cursor->leader_epoch < 0) cursor->leader_epoch = range.leader_epoch;
+
+        const bool is_in_range = cursor->offset >= range.first && cursor->offset <= range.end;
+        if (!is_in_range || cursor->leader_epoch != range.leader_epoch)
+            doubtful.push_back({cursor->partition, cursor->offset, cursor->leader_epoch});
+    }
+
+    const auto checks = co_await check_positions(cluster, query.topic, doubtful);
+    if (!checks) co_return checks.error();
+
+    for (const LogPosition& position : doubtful) {
+        const PositionCheck& check = checks->at(position.partition);
+        ScanCursor& cursor = *find_by_partition(query.after, position.partition);
+        cursor.offset = check.resume_offset(position.offset);
+        cursor.leader_epoch = check.leader_epoch;
+        if (cursor.offset != position.offset)
+            warnings.push_back(describe_position_change(query.topic, position, cursor.offset));
+    }
+    co_return base::Result<>();
 }
 
 } // namespace
@@ -50,10 +81,12 @@ Awaitable<base::Result<>> Scan::State::find_ranges() {
         range.partition = (*last)[i].partition;
         range.first = (*first)[i].offset;
         range.end = std::max(range.first, (*last)[i].offset);
+        range.leader_epoch = (*last)[i].leader_epoch;
         ScanCursor end;
         end.partition = range.partition;
         end.offset = range.end;
         end.time_ms = now;
+        end.leader_epoch = range.leader_epoch;
         ends.push_back(end);
         range.started_ms = now;
         ranges.push_back(range);
@@ -66,6 +99,7 @@ Awaitable<base::Result<>> Scan::State::find_ranges() {
 ScanPosition Scan::State::forward_position(const Range& range, std::int64_t by_time) const {
     ScanPosition position;
     position.partition = range.partition;
+    position.leader_epoch = range.leader_epoch;
     position.end = query.start == Start::live ? max_time_ms : range.end;
     position.next = range.first;
     // A partition that is missing from the cursor is new and is read from its start.
@@ -75,11 +109,9 @@ ScanPosition Scan::State::forward_position(const Range& range, std::int64_t by_t
     const bool goes_on = merge || query.start == Start::live;
     if (const auto after = find_by_partition(query.after, range.partition);
         goes_on && after != query.after.end()) {
-        position.next = std::max(range.first, after->offset);
+        position.next = after->offset;
         position.reached_ms = after->time_ms;
-        // A committed offset may be beyond the end of a truncated log.
-        if (!scans_all_partitions && !query.read_committed)
-            position.next = std::min(position.next, range.end);
+        position.leader_epoch = after->leader_epoch;
     }
     return position;
 }
@@ -99,6 +131,12 @@ Awaitable<base::Result<>> Scan::State::read_forward() {
         top_records.emplace(TopRecords::End::first, static_cast<std::size_t>(query.limit), 0);
     else if (query.start != Start::live && !query.on_record)
         merge.emplace();
+
+    if (merge || query.start == Start::live) {
+        const auto checked = co_await check_cursors(cluster, ranges, query, warnings);
+        if (!checked) co_return checked;
+    }
+
     ScanPositions positions;
     for (std::size_t i = 0; i < ranges.size(); ++i) {
         positions.push_back(forward_position(ranges[i], by_time[i].offset));
@@ -130,7 +168,8 @@ Awaitable<bool> Scan::State::add_partition_when_online(std::int32_t partition) {
                                       ? end->front().offset
                                       : std::min(since_offsets->front().offset, end->front().offset);
         std::erase(offline, partition);
-        ranges.push_back({.partition = partition, .first = 0, .end = from});
+        ranges.push_back(
+            {.partition = partition, .first = 0, .end = from, .leader_epoch = end->front().leader_epoch});
         readers.push_back(std::make_shared<Reader>());
         readers.back()->positions.push_back(forward_position(ranges.back(), -1));
         start_reader(readers.back());
@@ -145,6 +184,7 @@ ScanPosition Scan::State::backward_position(Range& range, std::int64_t from) con
     ScanPosition position;
     position.partition = range.partition;
     position.next = std::max(range.first, from);
+    position.leader_epoch = range.leader_epoch;
     position.end = range.read_from;
     if (range.newest_at >= 0 && range.newest_at < position.next) position.reached_ms = range.newest_ms;
     if (range.newest_at >= 0) {

@@ -1,6 +1,7 @@
 // The fetch loop of a scan: one concurrent reader per leader, which follows leader changes.
 
 #include "io/net/completion_token.h"
+#include "kafka/client/position_check.h"
 #include "kafka/client/scan/fetch_error.h"
 #include "kafka/client/scan/scan_state.h"
 #include "kafka/client/scan/schema_resolver.h"
@@ -93,7 +94,8 @@ void Scan::State::look_for_new_partitions() {
         const auto reader = std::make_shared<Reader>();
         for (auto index = self->ranges.size() + self->offline.size();
              index < known->topics[0].partitions.size(); ++index) {
-            self->ranges.push_back({.partition = static_cast<std::int32_t>(index)});
+            self->ranges.push_back({.partition = static_cast<std::int32_t>(index),
+                                    .leader_epoch = known->topics[0].partitions[index].leader_epoch});
             reader->positions.push_back(self->forward_position(self->ranges.back(), -1));
         }
         if (reader->positions.empty()) return;
@@ -197,6 +199,7 @@ wire::FetchRequest Scan::State::request_for(const Reader& reader, std::size_t gr
         wire::FetchRequest::FetchPartition partition;
         partition.partition = reader.positions[i].partition;
         partition.fetch_offset = reader.positions[i].next;
+        partition.current_leader_epoch = reader.positions[i].leader_epoch;
         // Divide the response size so that every partition makes progress.
         partition.partition_max_bytes = std::clamp(response_bytes / static_cast<std::int32_t>(group),
                                                    min_partition_bytes, max_partition_bytes);
@@ -271,19 +274,17 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
     std::optional<base::Error> bad;
     std::map<std::int32_t, ScanPosition*> unanswered;
     for (ScanPosition& position : reader->positions) unanswered.emplace(position.partition, &position);
+    std::vector<ScanPosition*> refused;
     std::size_t expanded_bytes = 0;
     for (const auto& topic : response.responses)
         for (const auto& data : topic.partitions) {
             const auto entry = unanswered.extract(data.partition_index);
             if (!entry || stopping || expanded_bytes > max_expanded_fetch_bytes) continue;
             ScanPosition* const at = entry.mapped();
-            if (data.error_code == static_cast<std::int16_t>(kafka::ErrorCode::offset_out_of_range)) {
-                const auto skipped = co_await skip_to_start(*at);
-                // Returning here would lose `live`, whose positions have already advanced.
-                if (skipped)
-                    collect_records(*at, BatchScan(), live);
-                else
-                    bad = skipped.error();
+            const auto code = static_cast<kafka::ErrorCode>(data.error_code);
+            if (code == kafka::ErrorCode::offset_out_of_range ||
+                code == kafka::ErrorCode::fenced_leader_epoch) {
+                refused.push_back(at);
                 continue;
             }
             bytes_read += static_cast<std::int64_t>(data.records.size());
@@ -297,26 +298,46 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
         }
     std::sort(live.begin(), live.end(), ranks_before);
     std::move(live.begin(), live.end(), std::back_inserter(ready));
+
+    const auto recovered = co_await recover_positions(std::move(refused));
     merge_ready();
     if (bad) co_return *bad;
-    co_return base::Result<>();
+    co_return recovered;
 }
 
-/// Skips to the log start offset after retention has deleted the current position.
-Awaitable<base::Result<>> Scan::State::skip_to_start(ScanPosition& position) {
+Awaitable<base::Result<>> Scan::State::recover_positions(std::vector<ScanPosition*> refused) {
     const auto self = shared_from_this();
-    const std::vector<std::int32_t> one(1, position.partition);
-    const auto first = co_await cluster->list_offsets(query.topic, one, earliest, query.read_committed);
-    if (!first) co_return first.error();
-    const std::int64_t start = first->front().offset;
-    if (start <= position.next) {
-        failure = base::Error(kafka::ErrorCode::offset_out_of_range,
-                              fmt::format("Partition {} no longer has offset {}: its log was truncated or "
-                                          "the topic was recreated. Read again",
-                                          position.partition, position.next));
-        stop_reading();
+    std::vector<LogPosition> before;
+    for (const ScanPosition* position : refused)
+        before.push_back({position->partition, position->next, position->leader_epoch});
+
+    const auto checks = co_await check_positions_once(cluster, query.topic, before);
+    if (!checks) co_return checks.error();
+
+    for (std::size_t i = 0; i < refused.size() && !stopping; ++i) {
+        ScanPosition& position = *refused[i];
+        const PositionCheck& check = checks->at(position.partition);
+
+        // Only a live scan can go back. The result of any other would mix two versions of the log.
+        if (query.start != Start::live && check.truncated_to(position.end)) {
+            failure =
+                base::Error(kafka::ErrorCode::offset_out_of_range,
+                            fmt::format("Partition {} no longer has offset {}: its log was truncated or "
+                                        "the topic was recreated. Read again",
+                                        position.partition, position.end - 1));
+            stop_reading();
+            break;
+        }
+
+        position.next = check.resume_offset(position.next);
+        position.leader_epoch = check.leader_epoch;
+        if (position.next == before[i].offset) continue;
+
+        warnings.push_back(describe_position_change(query.topic, before[i], position.next));
+        position.aborted_producers.clear();
+        position.beyond_stable = false;
+        if (merge) merge->add({}, position);
     }
-    position.next = std::max(position.next, start);
     co_return base::Result<>();
 }
 

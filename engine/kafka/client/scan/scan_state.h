@@ -30,6 +30,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         std::int64_t first_ms = max_time_ms;         // Sort key of the record at read_from.
         std::int64_t newest_at = -1, newest_ms = -1; // The highest timestamp's offset and value, if known.
         std::int64_t started_ms = 0;                 // when the scan began
+        std::int32_t leader_epoch = -1;              // In which `end` was read.
         bool done() const { return read_from <= first; }
     };
 
@@ -60,7 +61,8 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     Awaitable<base::Result<>> take(ReaderPtr reader, const wire::FetchResponse& response);
     /// Counts a fetch, and returns whether too many in a row have brought nothing.
     bool is_stalled(Reader& reader, bool advanced, base::Duration took) const;
-    Awaitable<base::Result<>> skip_to_start(ScanPosition& position);
+    /// Checks positions whose fetch was refused for their epoch or offset, and moves them if necessary.
+    Awaitable<base::Result<>> recover_positions(std::vector<ScanPosition*> refused);
     Awaitable<bool> wait_until_fetchable(ReaderPtr reader);
     bool needs_records(const ScanPosition& position) const {
         return !merge || merge->wants(position.partition);
@@ -108,6 +110,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     std::optional<Merge> merge;            // For forward scans.
     std::optional<TopRecords> top_records; // For backward and by-time scans.
     std::deque<ScanRecord> ready;
+    std::vector<std::string> warnings; // For the next page.
     std::vector<ScanCursor> next, ends;
     std::int64_t scanned = 0, matched = 0, total = 0, bytes_read = 0, shown_scanned = 0;
     bool stopping = false, paused = false, read_to_end = false, is_finished = false, cancelled = false;
