@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "base/result.h"
+#include "features/pipelines/loss_log.h"
 #include "features/pipelines/start_offsets.h"
 #include "services/workload/connection.h"
 
@@ -25,6 +26,7 @@ struct SourceOptions {
     std::string client_id, group;
     std::vector<std::string> topics;
     StartOffsets start;
+    std::shared_ptr<LossLog> losses; ///< Optional. Commits wait until its owner has saved it.
 };
 
 struct SourceRecord {
@@ -42,15 +44,9 @@ struct SourceProblem {
     std::string message;
 };
 
-/// Offsets that retention or DeleteRecords removed before they were read.
-struct SourceLoss {
-    std::int64_t count = 0; ///< Includes transaction markers and compacted records.
-    std::string message;
-};
-
 struct PollResult {
-    /// Partitions that this member lost before `records` were read. The caller must drop their uncommitted
-    /// records, because their next owner reads them again.
+    /// Partitions that this member lost or rewound before `records` were read. The caller must forget their
+    /// offsets and drop their uncommitted records, which are read again.
     std::vector<TopicPartition> revoked;
     std::vector<SourceRecord> records; ///< Committed records only, in offset order within each partition.
     std::vector<SourceLoss> losses;
@@ -77,7 +73,7 @@ public:
     virtual base::Result<> produce(const std::string& topic, const std::optional<std::string>& key,
                                    const std::string& value) = 0;
 
-    /// The number of offsets after the committed ones in the assigned partitions, if any. Does not block.
+    /// The number of offsets after the committed ones in the assigned partitions, if known. Does not block.
     virtual std::optional<std::int64_t> lag() const = 0;
     /// Why records cannot be read now, if that is known.
     virtual std::optional<SourceProblem> problem() const = 0;

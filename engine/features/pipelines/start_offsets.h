@@ -2,6 +2,8 @@
 // decision 0106.
 #pragma once
 
+#include "base/json/fields.h"
+
 #include <cstdint>
 #include <map>
 #include <string>
@@ -9,8 +11,19 @@
 
 namespace pipelines {
 
+struct StartOffset {
+    std::int64_t offset = -1;
+    std::int32_t leader_epoch = -1; ///< As in client::LogPosition.
+
+    void fields(base::JsonFields& f) {
+        f("offset", offset);
+        f("leaderEpoch", leader_epoch);
+    }
+    bool operator==(const StartOffset&) const = default;
+};
+
 /// One offset per partition, keyed by the text of the topic's ID. A partition that is not listed was created
 /// later, and is read from its beginning.
-using StartOffsets = std::map<std::string, std::vector<std::int64_t>>;
+using StartOffsets = std::map<std::string, std::vector<StartOffset>>;
 
 } // namespace pipelines

@@ -1,6 +1,8 @@
 #include "features/pipelines/topic_lookup.h"
 
+#include "kafka/client/admin/groups.h"
 #include "kafka/client/login_provider.h"
+#include "kafka/client/position_check.h"
 #include "kafka/security/sasl_tokens.h"
 #include "session/contexts/client_options.h"
 
@@ -55,15 +57,23 @@ client::Awaitable<base::Result<StartOffsets>> list_start_offsets(client::Cluster
         // The ends are read next, so that a record that arrives between the two requests is not skipped.
         const auto ends = co_await cluster.list_offsets(topic, all_partitions, client::latest, true);
         if (!ends) co_return ends.error();
-        std::vector<std::int64_t>& offsets = starts[metadata->topics[0].id.text()];
-        for (const client::PartitionOffset& end : *ends) offsets.push_back(end.offset);
+        std::vector<StartOffset>& offsets = starts[metadata->topics[0].id.text()];
+        for (const client::PartitionOffset& end : *ends) offsets.push_back({end.offset, end.leader_epoch});
         if (!time) continue;
         const auto by_time = co_await cluster.list_offsets(topic, all_partitions, *time, true);
         if (!by_time) co_return by_time.error();
         for (std::size_t i = 0; i < std::min(offsets.size(), by_time->size()); ++i)
-            if ((*by_time)[i].offset >= 0) offsets[i] = (*by_time)[i].offset;
+            if ((*by_time)[i].offset >= 0) offsets[i].offset = (*by_time)[i].offset;
     }
     co_return starts;
+}
+
+client::Awaitable<base::Result<client::PositionCheck>>
+check_one_position(client::ClusterClient& cluster, std::string topic, client::LogPosition position) {
+    const std::vector<client::LogPosition> positions(1, position);
+    const auto checks = co_await client::check_positions_once(cluster.state(), topic, positions);
+    if (!checks) co_return checks.error();
+    co_return checks->at(position.partition);
 }
 
 } // namespace
@@ -86,12 +96,17 @@ struct TopicLookup::State {
         return outcome;
     }
 
-    template <class T>
-    bool wait(const Outcome<T>& outcome, base::Duration timeout) {
+    void wait_until(const std::function<bool()>& is_done, base::Duration timeout) {
         const auto deadline = std::chrono::steady_clock::now() + timeout;
         context.restart();
-        while (!outcome->has_value() && context.run_one_until(deadline) > 0) {
+        context.poll();
+        while (!is_done() && context.run_one_until(deadline) > 0) {
         }
+    }
+
+    template <class T>
+    bool wait(const Outcome<T>& outcome, base::Duration timeout) {
+        wait_until([&] { return outcome->has_value(); }, timeout);
         return outcome->has_value();
     }
 
@@ -101,6 +116,7 @@ struct TopicLookup::State {
     boost::asio::io_context context{1};
     std::optional<client::ClusterClient> cluster;
     Outcome<client::Metadata> metadata; ///< Null unless ids() has an unfinished request.
+    std::map<TopicPartition, std::int32_t> leader_epochs;
 };
 
 TopicLookup::TopicLookup(const SourceConnection& connection, const std::string& client_id,
@@ -127,7 +143,11 @@ std::optional<base::Result<TopicIds>> TopicLookup::ids(base::Duration timeout) {
     const auto metadata = std::move(**std::exchange(state_->metadata, {}));
     if (!metadata) return base::Result<TopicIds>(metadata.error());
     TopicIds found{metadata->cluster_id, {}};
-    for (const client::Topic& topic : metadata->topics) found.by_name[topic.name] = topic.id.text();
+    for (const client::Topic& topic : metadata->topics) {
+        found.by_name[topic.name] = topic.id.text();
+        for (const client::Partition& partition : topic.partitions)
+            state_->leader_epochs[{topic.name, partition.index}] = partition.leader_epoch;
+    }
     return base::Result<TopicIds>(std::move(found));
 }
 
@@ -138,6 +158,36 @@ base::Result<StartOffsets> TopicLookup::start_offsets(std::optional<base::Timest
     while (!state_->wait(outcome, std::chrono::milliseconds(50)))
         if (stop.stop_requested()) return base::cancelled_error();
     return std::move(**outcome);
+}
+
+std::int32_t TopicLookup::leader_epoch(const TopicPartition& partition) const {
+    const auto found = state_->leader_epochs.find(partition);
+    return found == state_->leader_epochs.end() ? -1 : found->second;
+}
+
+base::Result<std::map<TopicPartition, client::LogPosition>> TopicLookup::commits(const std::string& group,
+                                                                                 base::Duration timeout) {
+    if (!state_->cluster) return state_->invalid_settings;
+
+    const auto outcome = state_->start(client::group_offsets(*state_->cluster, group));
+    if (!state_->wait(outcome, timeout))
+        return base::Error(kafka::ErrorCode::request_timed_out, "The group's coordinator does not respond.");
+    const auto& offsets = **outcome;
+    if (!offsets) return offsets.error();
+
+    std::map<TopicPartition, client::LogPosition> positions;
+    for (const client::GroupOffset& commit : *offsets)
+        positions[{commit.topic, commit.partition}] = {commit.partition, commit.offset, commit.leader_epoch};
+    return positions;
+}
+
+TopicLookup::PendingCheck TopicLookup::start_check(const std::string& topic,
+                                                   const client::LogPosition& position) {
+    return state_->start(check_one_position(*state_->cluster, topic, position));
+}
+
+void TopicLookup::wait_until(const std::function<bool()>& is_done, base::Duration timeout) {
+    state_->wait_until(is_done, timeout);
 }
 
 SourceProblem lookup_problem(const base::Error& error) {

@@ -1,8 +1,10 @@
-// Looks up topic IDs and starting offsets with our own Kafka client, because librdkafka 2.0 knows topics only
-// by name. One thread, which may block. Errors are those of client::ClusterClient. Source: decision 0106.
+// Looks up topic IDs, leader epochs and starting offsets with our own Kafka client, because librdkafka 2.0
+// has neither IDs nor epochs. One thread, which may block. Errors are those of client::ClusterClient. Source:
+// decisions 0106 and 0148.
 #pragma once
 
 #include "features/pipelines/kafka_source.h"
+#include "kafka/client/log_position.h"
 
 #include <stop_token>
 
@@ -29,6 +31,18 @@ public:
     /// A topic that does not exist is left out. Gives up after a few seconds.
     base::Result<StartOffsets> start_offsets(std::optional<base::TimestampMs> time,
                                              const std::stop_token& stop);
+    /// According to the last successful ids(); -1 if unknown. It may be stale.
+    std::int32_t leader_epoch(const TopicPartition& partition) const;
+    /// Returns the group's committed offsets with their leader epochs.
+    base::Result<std::map<TopicPartition, client::LogPosition>> commits(const std::string& group,
+                                                                        base::Duration timeout);
+
+    /// Empty until the check has finished. It makes progress during every call that waits.
+    using PendingCheck = std::shared_ptr<std::optional<base::Result<client::PositionCheck>>>;
+    /// Asks the partition's leader once. REQUIRES: ids() has succeeded.
+    PendingCheck start_check(const std::string& topic, const client::LogPosition& position);
+    /// Waits until `is_done` returns true, or for `timeout`.
+    void wait_until(const std::function<bool()>& is_done, base::Duration timeout);
 
 private:
     struct State;

@@ -158,6 +158,7 @@ void FirehoseReconciler::reconcile() {
                 running.settings = settings.error();
         }
         pipelines::DeliveryConfig config = current_config(stream, running);
+        config.losses = running.losses.reconcile(gateway_, stream.losses);
         if (stream.msk_source.is_set() && !config.cannot_read) {
             const StartingPositionQuery query = starting_position_of(arn, stream);
             if (const auto failure =
@@ -204,6 +205,7 @@ std::vector<pipelines::PipelineStatus> FirehoseReconciler::statuses() const {
             all.emplace_back(worker ? worker->status() : pipelines::PipelineStatus());
         const pipelines::StreamIdentity identity = stream_identity(gateway_, arn, stream);
         const std::string bucket = text_at(stream.destination, "BucketARN");
+        if (const Running* running = find_in(running_, stream.id)) running->losses.add_to(status);
         status.kind = "firehose";
         status.id = stream.name;
         status.arn = arn;

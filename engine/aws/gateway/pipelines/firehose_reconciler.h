@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/pipelines/starting_position.h"
+#include "aws/gateway/pipelines/stored_losses.h"
 #include "features/pipelines/api/status.h"
 
 #include <map>
@@ -43,6 +44,7 @@ private:
         std::int64_t version = 0;
         base::Result<std::shared_ptr<const pipelines::DeliverySettings>> settings; ///< Of `version`.
         LateStartLookup start_lookup;
+        StoredLosses losses;
     };
 
     /// Evaluates the roles' policies, and looks up the cluster and the function.

@@ -132,6 +132,8 @@ void MappingReconciler::reconcile() {
 void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMapping* mapping,
                                           Running& running) {
     pipelines::PollerConfig config{.uuid = uuid};
+    if (mapping) config.losses = running.losses.reconcile(gateway_, mapping->losses);
+
     std::optional<MappingProblem> problem;
     bool should_run = mapping && mapping->enabled;
     if (should_run) {
@@ -243,6 +245,7 @@ std::vector<pipelines::PipelineStatus> MappingReconciler::statuses() const {
     std::vector<pipelines::PipelineStatus> all;
     for (const auto& [uuid, mapping] : gateway_.store().lambda.mappings) {
         pipelines::PipelineStatus& status = all.emplace_back(monitor(uuid)->status());
+        if (const Running* running = find_in(running_, uuid)) running->losses.add_to(status);
         status.kind = "mapping";
         status.id = uuid;
         status.arn = mapping.arn;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/pipelines/starting_position.h"
+#include "aws/gateway/pipelines/stored_losses.h"
 #include "features/pipelines/function.h"
 #include "features/pipelines/lambda/mapping_monitor.h"
 
@@ -45,6 +46,7 @@ private:
         std::shared_ptr<pipelines::MappingMonitor> monitor = std::make_shared<pipelines::MappingMonitor>();
         std::shared_ptr<pipelines::Poller> poller;
         LateStartLookup start_lookup;
+        StoredLosses losses;
     };
     /// What the emulator has said about a function. A configuration stays when a later lookup fails.
     struct FunctionLookup {

@@ -12,6 +12,7 @@ void DeliveryStream::fields(base::JsonFields& f) {
     f("version", version);
     f("mskSource", msk_source.optional);
     f("startOffsets", start_offsets);
+    f("losses", losses);
     f("directPut", direct_put.optional);
     f("destination", destination);
     f("encryption", encryption.optional);

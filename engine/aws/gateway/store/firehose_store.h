@@ -2,6 +2,7 @@
 #pragma once
 
 #include "aws/types/firehose.h"
+#include "features/pipelines/loss_log.h"
 #include "features/pipelines/start_offsets.h"
 
 #include <map>
@@ -21,6 +22,7 @@ struct DeliveryStream {
     aws::Member<aws::firehose::DeliveryStreamEncryptionConfiguration> encryption; ///< Unset while disabled.
     /// Unset for Direct PUT, and until the brokers have reported them.
     std::optional<pipelines::StartOffsets> start_offsets;
+    pipelines::LossHistory losses;
     /// For each role that the members above name, the result of check_service_role().
     std::map<std::string, std::string> roles;
     std::map<std::string, std::string> tags;

@@ -50,6 +50,7 @@ void EventSourceMapping::fields(base::JsonFields& f) {
     f("enabled", enabled);
     f("start", start_ms);
     f("startOffsets", start_offsets);
+    f("losses", losses);
     f("modified", modified);
     f("settings", settings);
     f.if_set("schemaRegistry", schema_registry);

@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "base/json/fields.h"
+#include "features/pipelines/loss_log.h"
 #include "features/pipelines/start_offsets.h"
 
 #include <map>
@@ -72,6 +73,7 @@ struct EventSourceMapping {
     /// The time of AT_TIMESTAMP, the time of creation for LATEST, or 0 for TRIM_HORIZON.
     base::TimestampMs start_ms = 0;
     std::optional<pipelines::StartOffsets> start_offsets; ///< Unset until the brokers have reported them.
+    pipelines::LossHistory losses;
     base::TimestampMs modified = 0;
     MappingSettings settings;
     SchemaRegistryConfig schema_registry;

@@ -25,6 +25,7 @@ struct PipelineLogLine {
     std::string text;
 
     void fields(base::JsonFields& f);
+    bool operator==(const PipelineLogLine&) const = default;
 };
 
 struct PipelineStatus {
@@ -37,7 +38,8 @@ struct PipelineStatus {
     std::string group;
     std::string target;              ///< The function's ARN, or "s3://BUCKET/PREFIX".
     std::optional<std::int64_t> lag; ///< Unknown while it has no partitions, as when it is disabled.
-    /// Since the account was opened. A record that is being retried counts as failed until it is delivered.
+    /// Since the account was opened, except for the losses of LossLog, which are stored.
+    /// A record that is being retried counts as failed until it is delivered.
     std::int64_t delivered_records = 0, failed_records = 0;
     std::int64_t buffered_bytes = 0;
     base::TimestampMs next_flush = 0;  ///< When the buffer is delivered at the latest, or 0.

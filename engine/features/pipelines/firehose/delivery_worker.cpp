@@ -171,8 +171,12 @@ private:
             source_.reset();
             buffer_ = {};
             connection_ = config_->connection;
-            auto opened = KafkaSource::open(
-                {connection_, stream_.group, stream_.group, {stream_.topic}, *config_->start});
+            auto opened = KafkaSource::open({connection_,
+                                             stream_.group,
+                                             stream_.group,
+                                             {stream_.topic},
+                                             *config_->start,
+                                             config_->losses});
             if (!opened) {
                 problems_.read = firehose_source_problem({.message = opened.error().detail}, stream_.topic);
                 return pause();
@@ -200,13 +204,15 @@ private:
             "missing records again.",
             count == 1 ? "1 record was" : fmt::format("Up to {} records were", count), file.string());
         report_loss(count, base::as_utf8(text));
+        log(text);
+
+        const std::lock_guard lock(mutex_);
+        status_.failed_records += count;
     }
 
     void report_loss(std::int64_t count, const std::string& text) {
         base::log::error("firehose", "{}: {}", stream_.name, text);
-        log(text);
         const std::lock_guard lock(mutex_);
-        status_.failed_records += count;
         status_.add_batch({.time = clock_.wall_ms(), .records = count, .error = text});
     }
 

@@ -29,6 +29,7 @@ struct DeliveryConfig {
     /// What the stream may not or cannot do now. It waits at that step.
     DeliveryProblem cannot_read, cannot_invoke;
     std::array<DeliveryProblem, std::size(all_outputs)> cannot_write;
+    std::shared_ptr<LossLog> losses; ///< Of the topic. They are not part of status().
 };
 
 DeliveryProblem firehose_source_problem(const SourceProblem& problem, const std::string& topic);

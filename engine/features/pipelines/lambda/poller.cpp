@@ -59,10 +59,6 @@ private:
     std::vector<SourceRecord> poll(base::Duration timeout, std::size_t max_records) {
         PollResult result = source_.poll(timeout, max_records);
         revoked_.insert(revoked_.end(), result.revoked.begin(), result.revoked.end());
-        for (const SourceLoss& loss : result.losses) {
-            monitor_.add_records(0, loss.count, plan_.failing_records());
-            monitor_.add_log(clock_.wall_ms(), loss.message);
-        }
         return std::move(result.records);
     }
 
@@ -280,8 +276,8 @@ base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, cons
     auto filter = EventFilter::parse(config.filters);
     if (!filter) return filter.error();
     while (!stop.stop_requested()) {
-        const auto source = KafkaSource::open(
-            {config.connection, "lambda-" + config.uuid, config.group, config.topics, config.start});
+        const auto source = KafkaSource::open({config.connection, "lambda-" + config.uuid, config.group,
+                                               config.topics, config.start, config.losses});
         if (!source) return source.error();
         PollLoop(config, aws, monitor, **source, *filter, lookup, stop).run();
         if ((*source)->is_topic_deleted())

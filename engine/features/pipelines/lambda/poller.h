@@ -30,6 +30,7 @@ struct PollerConfig {
     bool reports_item_failures = false;
     std::string destination; ///< The ARN of a queue, an SNS topic or a bucket, "kafka://TOPIC", or empty.
     std::string destination_denial; ///< Why the function's role may not write there, or empty.
+    std::shared_ptr<LossLog> losses;
 
     bool operator==(const PollerConfig&) const = default;
 };
