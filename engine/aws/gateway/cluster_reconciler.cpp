@@ -58,6 +58,18 @@ void delete_cluster_data(const std::filesystem::path& folder, const std::stop_to
         base::log::warn("gateway", "{}", removed.error().detail);
 }
 
+/// The next start reads the account's rules from the data folder, perhaps while the account is closed.
+void update_stopped_cluster(const Cluster& cluster, JsonObject document, bool logs_failure) {
+    if (cluster.info.state == msk::ClusterState::deleting) return;
+    const auto stored = local::read_account_file(cluster.folder);
+    if (!stored || text_at(*stored, "account") != text_at(document, "account")) return;
+
+    if (const auto written = local::write_account_file(cluster.folder, std::move(document));
+        !written && logs_failure)
+        base::log::warn("gateway", "{} keeps its previous access rules until it runs: {}", cluster.info.arn,
+                        written.error().detail);
+}
+
 } // namespace
 
 ClusterReconciler::ClusterReconciler(AwsGateway& gateway, std::string arn)
@@ -350,7 +362,13 @@ JsonObject ClusterReconciler::account_document() const {
 }
 
 void ClusterReconciler::push_account_state(const std::shared_ptr<void>& hold) {
-    if (is_deleted() || !is_running() || awaits_approval()) return;
+    if (is_deleted() || awaits_approval()) return;
+    if (!is_running()) {
+        // A cluster with its own account writes the same file while it starts, so it gets only API changes.
+        if (hold || !entry().adopted) update_stopped_cluster(entry(), account_document(), hold != nullptr);
+        return;
+    }
+
     if (std::string document = base::json_text(account_document()); document != sent_document_) {
         sent_document_ = document;
         send_command(api::UseAccount{std::move(document)},

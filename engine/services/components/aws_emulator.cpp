@@ -87,11 +87,13 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     for (const fs::path& folder : {state, run})
         if (const auto made = storage::make_private_folder(folder); !made) return made.error();
     // An unchanged file is not written again, so that the emulator starts on a full disk.
-    if (const auto old = storage::read_private_file(run / "launcher.py");
-        !old || *old != aws_emulator_launcher)
-        if (const auto written = storage::write_private_file(run / "launcher.py", aws_emulator_launcher);
-            !written)
+    for (const auto& [file, text] : {std::pair{"launcher.py", aws_emulator_launcher},
+                                     {"security_groups.py", aws_emulator_security_groups}}) {
+        if (const auto old = storage::read_private_file(run / file); old && *old == text) continue;
+        if (const auto written = storage::write_private_file(run / file, text); !written)
             return written.error();
+    }
+
     const auto python = storage::read_private_file(layout.python_file);
     const bool python_exists = python && ::access(python->c_str(), X_OK) == 0;
 

@@ -7,7 +7,7 @@
 namespace components {
 
 /// The files of aws_emulator/.
-extern const std::string_view aws_emulator_requirements, aws_emulator_launcher;
+extern const std::string_view aws_emulator_requirements, aws_emulator_launcher, aws_emulator_security_groups;
 
 struct EmbeddedFile {
     std::string_view path; ///< Relative to the embedded folder.

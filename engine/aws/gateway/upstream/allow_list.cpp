@@ -48,7 +48,7 @@ constexpr AllowedOperations allowed_operations[] = {
      "BatchCreatePartition BatchGetPartition DeletePartition TagResource UntagResource"},
     {"ec2", "CreateVpc ModifyVpcAttribute DeleteVpc CreateSubnet ModifySubnetAttribute DeleteSubnet "
             "CreateSecurityGroup DeleteSecurityGroup AuthorizeSecurityGroupIngress "
-            "RevokeSecurityGroupIngress CreateTags DeleteTags"},
+            "RevokeSecurityGroupIngress ModifySecurityGroupRules CreateTags DeleteTags"},
     {"ec2",
      "AuthorizeSecurityGroupEgress RevokeSecurityGroupEgress CreateNetworkAclEntry DeleteNetworkAclEntry",
      "Outbound rules and network ACLs are stored, but do not filter connections."},

@@ -342,7 +342,17 @@ private:
             return call_.gateway.network_cache().refresh(
                 call_.region,
                 [self = shared_from_this(), held = std::make_shared<decltype(response)>(std::move(response))](
-                    const std::string&) { self->relay(std::move(*held)); });
+                    const std::string& failure) {
+                    const bool is_accepted = *held && (*held)->status / 100 == 2;
+                    if (failure.empty() || !is_accepted) return self->relay(std::move(*held));
+                    // Not a 503, after which an SDK would repeat the change.
+                    self->fail({400,
+                                "UpstreamUnavailableException",
+                                "The AWS emulator accepted the change, but the clusters keep their previous "
+                                "rules until it responds again. " +
+                                    failure,
+                                {}});
+                });
         if (body_error_) return fail(*body_error_);
         if (!response)
             return fail_as_unavailable(fmt::format(

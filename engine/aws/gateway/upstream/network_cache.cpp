@@ -70,6 +70,12 @@ std::string read_upstream_network(const pipelines::AwsClient& aws, const std::st
     return {};
 }
 
+/// On AWS, a default group begins with a rule for its own members. The user's own emulator may omit it.
+void allow_members_of_default_groups(UpstreamNetwork& network) {
+    for (auto& [id, group] : network.groups)
+        if (group.is_default) group.rules.push_back({id});
+}
+
 /// An emulator deletes a group that a cluster uses, or forgets everything when it restarts. The cluster then
 /// keeps its last rules. Returns whether the store has changed.
 bool update_network(Ec2Store& ec2, const std::string& region, UpstreamNetwork network) {
@@ -119,8 +125,7 @@ net::IngressPolicy ingress_policy(const Ec2Store& ec2, const msk::ClusterInfo& c
         const UpstreamNetwork::Group* group = find_in(network.groups, id);
         if (!group && !strict) return {};
         if (group) policy.rules.insert(policy.rules.end(), group->rules.begin(), group->rules.end());
-        // On AWS, a default group allows its own members. The emulators omit that rule.
-        if (group ? group->is_default : id == Ec2Store::default_security_group) policy.rules.push_back({id});
+        if (!group && id == Ec2Store::default_security_group) policy.rules.push_back({id});
         if (!group && id == Ec2Store::default_security_group && id != default_group)
             policy.local_client.groups.push_back(id);
     }
@@ -165,12 +170,14 @@ void NetworkCache::refresh(const std::string& region, Callback then) {
             if (ClusterReconciler* reconciler = gateway_.reconciler(arn))
                 reconciler->push_account_state(applied);
     };
-    gateway_.upstream().run_in_background([apply, aws = gateway_.upstream().client(region)](
-                                              const std::stop_token& stop) -> Upstream::Continuation {
-        UpstreamNetwork network;
-        const std::string failure = read_upstream_network(aws, stop, network);
-        return [apply, network, failure] { apply(network, failure); };
-    });
+    gateway_.upstream().run_in_background(
+        [apply, is_component = gateway_.upstream().url().empty(),
+         aws = gateway_.upstream().client(region)](const std::stop_token& stop) -> Upstream::Continuation {
+            UpstreamNetwork network;
+            const std::string failure = read_upstream_network(aws, stop, network);
+            if (!is_component) allow_members_of_default_groups(network);
+            return [apply, network, failure] { apply(network, failure); };
+        });
 }
 
 void NetworkCache::on_tick() {

@@ -28,6 +28,8 @@ import time
 import urllib.parse
 import uuid
 
+import security_groups
+
 READ_ACTION = re.compile('Get|List|Describe|Query|Scan|BatchGet|TransactGet')
 DATA_ACTION = re.compile('SendMessage|ReceiveMessage|DeleteMessage|ChangeMessage|Publish|PutRecord|PutEvents|PutLogEvents|'
                          '(Put|Update|Delete)Item|Batch|Transact|Execute')
@@ -412,6 +414,8 @@ class StateSaver:
     def get_module(self, name):
         module = self.load_module(name)
         if name in self.services and hasattr(module, 'handle_request'):
+            if name == 'ec2':
+                security_groups.install(module)
             module.handle_request = self.saving(self.services.pop(name), module.handle_request)
             if name == 'kinesis':
                 keep_parent_shards(module)
