@@ -178,6 +178,9 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
     if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token)
         forbid(form ? "ExpiredToken" : "ExpiredTokenException",
                "The security token included in the request is expired");
+    if (!principal && principal.error() == iam::IdentityStore::AuthError::revoked_token)
+        forbid(form ? "AccessDenied" : "AccessDeniedException",
+               "The session was revoked with an explicit deny on aws:TokenIssueTime. Get new credentials.");
     if (!principal)
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid.");

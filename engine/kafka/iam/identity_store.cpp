@@ -13,6 +13,9 @@ namespace iam {
 using base::object_at;
 
 constexpr std::size_t secret_length = 40;
+/// The token of the root has no unique ID, and that of a service has no time of issue.
+constexpr const char* no_unique_id = "-";
+constexpr base::TimestampMs no_issue_time = -1;
 
 std::string user_arn(std::string_view name) {
     return fmt::format("arn:aws:iam::{}:user/{}", account_id, name);
@@ -49,6 +52,8 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
             const base::JsonObject& stored = entry.value().get_object();
             const std::string arn = users ? user_arn(entry.key()) : role_arn(entry.key());
             Identity& identity = directory.identities_[arn];
+            identity.unique_id = base::text_at(stored, "id");
+            if (identity.unique_id.empty()) identity.unique_id = no_unique_id;
             for (const auto& key : object_at(stored, "keys"))
                 directory.keys_[key.key()] = {arn, text_of(key.value()), std::nullopt};
             for (const auto& key : object_at(stored, "inactiveKeys")) directory.keys_[key.key()] = {};
@@ -81,10 +86,30 @@ std::string IdentityStore::sign_claim(std::string_view purpose, std::string_view
 }
 
 Credentials IdentityStore::issue_session_credentials(const std::string& arn, std::string access_key,
-                                                     base::TimestampMs until) const {
-    const std::string claim = fmt::format("{} {} {}", access_key, arn, until);
+                                                     base::TimestampMs until,
+                                                     std::optional<base::TimestampMs> issued) const {
+    const Identity* identity = find_identity(principal_arn(arn));
+    const std::string claim =
+        fmt::format("{} {} {} {} {}", access_key, arn, until, identity ? identity->unique_id : no_unique_id,
+                    issued.value_or(no_issue_time));
     return {std::move(access_key), sign_claim("secret", claim).substr(0, secret_length),
             base::to_base64(base::as_bytes(claim + ' ' + sign_claim("token", claim))), until};
+}
+
+std::optional<IdentityStore::AuthError> IdentityStore::check_session(const std::string& arn,
+                                                                     std::string_view unique_id,
+                                                                     base::TimestampMs issued) const {
+    if (arn == root_arn) return std::nullopt;
+    const Identity* identity = find_identity(principal_arn(arn));
+    if (!identity || identity->unique_id != unique_id) return AuthError::unknown_token;
+    if (issued == no_issue_time) return std::nullopt;
+
+    const RequestContext session{.caller = arn, .token_issue_time = issued};
+    for (const auto& [name, policy] : identity->policies)
+        for (const Statement& statement : policy.statements)
+            if (statement.revokes_sessions() && statement.conditions.front().is_satisfied(session))
+                return AuthError::revoked_token;
+    return std::nullopt;
 }
 
 boost::system::result<IdentityStore::Principal, IdentityStore::AuthError>
@@ -97,17 +122,22 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
     }
     const auto bytes = base::from_base64(token).value_or(std::vector<base::Byte>());
     const std::vector<std::string> parts = base::split(base::as_text(bytes), ' ');
-    if (parts.size() == 4 && parts[0] == access_key && !session_key_.empty()) {
-        const std::string claim = fmt::format("{} {} {}", parts[0], parts[1], parts[2]);
-        if (crypto::constant_time_equal(base::as_bytes(parts[3]),
+    if (parts.size() == 6 && parts[0] == access_key && !session_key_.empty()) {
+        const std::string claim =
+            fmt::format("{} {} {} {} {}", parts[0], parts[1], parts[2], parts[3], parts[4]);
+        if (crypto::constant_time_equal(base::as_bytes(parts[5]),
                                         base::as_bytes(sign_claim("token", claim)))) {
             const base::TimestampMs until = std::stoll(parts[2]); // Safe, because we signed it.
             if (until <= now) return AuthError::expired_token;
+            if (const auto ended = check_session(parts[1], parts[3], std::stoll(parts[4]))) return *ended;
             return Principal{parts[1], sign_claim("secret", claim).substr(0, secret_length), until};
         }
     }
-    // A session key without its token must not be treated as the root.
-    if (any_credentials && !(token.empty() && access_key.starts_with("ASIA")))
+    // A session key without its token, or with one whose signing key was replaced, is never the root.
+    const bool is_invalid_session =
+        token.empty() ? access_key.starts_with("ASIA")
+                      : !session_key_.empty() && base::as_text(bytes).starts_with(access_key + ' ');
+    if (any_credentials && !is_invalid_session)
         return Principal{std::string(root_arn), std::nullopt, std::nullopt};
     return token.empty() ? AuthError::unknown_key : AuthError::unknown_token;
 }

@@ -6,8 +6,8 @@
 //     "roles": { "app": { "trust": "{...}", "policies": {}, "attached": ["reads"] } },
 //     "policies": { "reads": "{...}" }, "deletedKeys": ["AKIA..."] }
 //
-// A user or role may also have "path", "boundary" and "inactiveKeys". An attached policy or a boundary is the
-// name of one of "policies", or the ARN of an AWS managed policy.
+// A user or role may also have "id", "path", "boundary" and "inactiveKeys". An attached policy or a boundary
+// is the name of one of "policies", or the ARN of an AWS managed policy.
 #pragma once
 
 #include "base/json/members.h"
@@ -42,7 +42,7 @@ public:
     /// Treat an unknown access key as the account root, without verifying the signature.
     bool any_credentials = true;
 
-    enum class AuthError { unknown_key, unknown_token, expired_token };
+    enum class AuthError { unknown_key, unknown_token, expired_token, revoked_token };
     struct Principal {
         std::string arn;
         std::optional<std::string> secret; ///< nullopt if accepted through `any_credentials`.
@@ -52,9 +52,12 @@ public:
     find_principal(const std::string& access_key, const std::string& token, base::TimestampMs now) const;
 
     /// Issues temporary credentials for a user or role session. Nothing is stored: the token carries the
-    /// identity and is signed. `access_key` must be new and random.
+    /// identity and is signed. `access_key` must be new and random. The session ends with its user or role,
+    /// even if another one takes the name. A policy can revoke it by the time `issued`. Sessions of AWS
+    /// services have none, because a service would assume its role again.
     Credentials issue_session_credentials(const std::string& arn, std::string access_key,
-                                          base::TimestampMs until) const;
+                                          base::TimestampMs until,
+                                          std::optional<base::TimestampMs> issued = {}) const;
 
     /// Evaluates the caller's policies and `resource_policy`. An explicit deny overrides any allow, and the
     /// caller's permissions boundary must allow the request too.
@@ -70,12 +73,15 @@ private:
         std::map<std::string, Policy> policies;
         Policy trust;
         std::optional<Policy> boundary;
-        std::string arn_with_path;
+        std::string arn_with_path, unique_id;
     };
     /// Accepts an ARN with or without its path. Returns null if it is unknown.
     const Identity* find_identity(std::string_view arn) const;
     /// Returns `context` with the caller's full ARN.
     RequestContext with_principal(RequestContext context) const;
+    /// Returns why a session with a valid signature has ended early, if it has.
+    std::optional<AuthError> check_session(const std::string& arn, std::string_view unique_id,
+                                           base::TimestampMs issued) const;
     std::string sign_claim(std::string_view purpose, std::string_view text) const;
 
     std::string session_key_;

@@ -40,6 +40,21 @@ std::optional<PresignedRequest> parse_token_payload(std::string_view text) {
     return presigned;
 }
 
+std::string credentials_problem(IdentityStore::AuthError error, const std::string& access_key) {
+    switch (error) {
+    case IdentityStore::AuthError::unknown_key:
+        return fmt::format("the access key {} is unknown", access_key);
+    case IdentityStore::AuthError::expired_token:
+        return fmt::format("the session of {} has expired", access_key);
+    case IdentityStore::AuthError::revoked_token:
+        return fmt::format("a policy has revoked the session of {}", access_key);
+    case IdentityStore::AuthError::unknown_token:
+        break;
+    }
+    return fmt::format("the session token does not belong to {}, or its user or role was deleted",
+                       access_key);
+}
+
 class IamSaslServer final : public security::SaslServer {
 public:
     IamSaslServer(bool uses_oauthbearer, LoginContext place)
@@ -90,13 +105,7 @@ private:
             return fmt::format("it was signed for {}, and the cluster is {}", scope->region, access.arn);
         const auto holder =
             access.directory.find_principal(scope->access_key, parameter("X-Amz-Security-Token"), now);
-        if (!holder)
-            return fmt::format(fmt::runtime(holder.error() == IdentityStore::AuthError::unknown_key
-                                                ? "the access key {} is unknown"
-                                            : holder.error() == IdentityStore::AuthError::expired_token
-                                                ? "the session of {} has expired"
-                                                : "the session token does not belong to {}"),
-                               scope->access_key);
+        if (!holder) return credentials_problem(holder.error(), scope->access_key);
         if (!holder->secret && !context_.client_is_owner)
             return fmt::format("the access key {} is unknown, and unknown keys are accepted only from the "
                                "operating-system user who runs the cluster, not from connectors or functions",

@@ -121,6 +121,7 @@ std::optional<std::string> RequestContext::value_of(std::string_view key) const 
     if (name == "aws:principaltype") return is_user ? "User" : caller == root_arn ? "Account" : "AssumedRole";
     if (name == "aws:sourceip" || name == "aws:vpcsourceip") return std::string(source_ip);
     if (name == "aws:currenttime") return iso_time(now);
+    if (name == "aws:tokenissuetime" && token_issue_time) return iso_time(*token_issue_time);
     if (name == "aws:epochtime") return std::to_string(now / 1000);
     if (name == "aws:securetransport") return secure_transport ? "true" : "false";
     if (name == "iam:passedtoservice" && !passed_to_service.empty()) return std::string(passed_to_service);
@@ -185,6 +186,14 @@ bool matches(const std::string& pattern, std::string_view text, const RequestCon
     if (pattern.find("${") == pattern.npos) return matches(pattern, text);
     const auto expanded = context.expand(pattern);
     return expanded && matches(*expanded, text);
+}
+
+bool Statement::revokes_sessions() const {
+    const bool covers_everything = !not_action && !not_resource && principals.empty() &&
+                                   std::ranges::count(actions, "*") > 0 &&
+                                   std::ranges::count(resources, "*") > 0;
+    return !allows && covers_everything && conditions.size() == 1 &&
+           base::lower_case(conditions.front().key) == "aws:tokenissuetime";
 }
 
 bool Statement::covers_action(std::string_view action) const {

@@ -28,6 +28,8 @@ struct RequestContext {
     std::string_view passed_to_service = {};        ///< iam:PassedToService, for iam:PassRole
     std::string_view source_arn = {};               ///< aws:SourceArn, when a service assumes a role
     std::string_view principal_with_path = {};      ///< aws:PrincipalArn. IdentityStore sets it.
+    /// aws:TokenIssueTime. It is set only for Statement::revokes_sessions().
+    std::optional<base::TimestampMs> token_issue_time = {};
 
     static bool is_known_key(std::string_view key);
     /// Returns the value of a context key such as "aws:username" (case-insensitive), if present.
@@ -62,6 +64,9 @@ struct Statement {
     std::vector<Condition> conditions;
 
     bool covers_action(std::string_view action) const;
+    /// Whether it denies everything by aws:TokenIssueTime alone. It is evaluated when a session
+    /// authenticates. Source: the IAM User Guide, "Revoke IAM role temporary security credentials".
+    bool revokes_sessions() const;
 };
 
 struct Policy {

@@ -85,7 +85,7 @@ std::vector<std::string> lint_policy(const Policy& policy) {
         lint_actions(statement, advice);
         lint_resources(statement, advice);
         for (const Condition& condition : statement.conditions)
-            if (!RequestContext::is_known_key(condition.key))
+            if (!RequestContext::is_known_key(condition.key) && !statement.revokes_sessions())
                 advice.push_back(fmt::format("{}: Riparium does not support the condition key {}.",
                                              statement.name, condition.key));
     }

@@ -196,7 +196,7 @@ std::string MappingReconciler::role_of(const EventSourceMapping& mapping) const 
         role = lookup->configuration->role_arn;
     // A role that does not exist must not give the mapping the root's permissions.
     role = iam::role_arn(role.substr(role.rfind('/') + 1));
-    return gateway_.identity_store().contains(role) ? role : mapping.role_arn;
+    return is_known_role(gateway_, role) ? role : mapping.role_arn;
 }
 
 pipelines::FunctionTarget MappingReconciler::function_target(const std::string& function_arn) const {

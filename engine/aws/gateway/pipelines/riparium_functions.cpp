@@ -82,7 +82,7 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
     const bool is_noted = std::ranges::any_of(call.store().journal.notes, [&](const JournalNote& note) {
         return note.operation == call.operation->name && note.text.find(role + ' ') != std::string::npos;
     });
-    if (is_noted && !call.is_strict() && !call.gateway.identity_store().contains(role))
+    if (is_noted && !call.is_strict() && !is_known_role(call.gateway, role))
         role.clear();
     else
         role = check_service_role(call, role, "lambda.amazonaws.com",

@@ -22,7 +22,7 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
     require_pass_role(call, role, service_principal);
     const iam::IdentityStore& identities = call.gateway.identity_store();
     if (!identities.contains(role)) {
-        if (call.caller != iam::root_arn || call.is_strict())
+        if (call.caller != iam::root_arn || call.is_strict() || is_known_role(call.gateway, role))
             throw refuse(fmt::format("The role {} does not exist. Create it with iam:CreateRole.", role_arn));
         call.add_note(
             fmt::format("The role {} does not exist in this account, so {} acts with root permissions.",
@@ -40,6 +40,11 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
             "The service cannot assume the role {}. Allow sts:AssumeRole for {} in its trust policy.",
             role_arn, service_principal));
     return role;
+}
+
+bool is_known_role(AwsGateway& gateway, const std::string& role_arn) {
+    const std::string name = role_arn.substr(role_arn.rfind('/') + 1);
+    return gateway.identity_store().contains(role_arn) || gateway.store().iam.deleted_roles.contains(name);
 }
 
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name) {

@@ -13,6 +13,10 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
                                std::string_view service_principal, const std::string& source_arn,
                                std::string_view parameter = {});
 
+/// Whether the account has the role, or has deleted it. Only other roles can stand for the root's
+/// permissions.
+bool is_known_role(AwsGateway& gateway, const std::string& role_arn);
+
 /// Returns the ARN of the role's session, which is the caller that policies are evaluated for.
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name);
 

@@ -110,8 +110,7 @@ void check_identity_deletable(const Call& call, const IamIdentity& identity) {
 void delete_iam_user(Call& call, const aws::iam::DeleteUser& in) {
     const IamIdentity& user = iam_user_of(call, in.user_name);
     check_identity_deletable(call, user);
-    for (const auto& [id, secret] : user.access_keys) call.store().iam.deleted_keys.push_back(id);
-    call.store().iam.users.erase(in.user_name);
+    call.store().iam.erase_user(in.user_name);
 }
 
 void delete_iam_role(Call& call, const aws::iam::DeleteRole& in) {
@@ -125,7 +124,7 @@ void delete_iam_role(Call& call, const aws::iam::DeleteRole& in) {
                            {}};
         profile.role.clear();
     }
-    call.store().iam.roles.erase(in.role_name);
+    call.store().iam.erase_role(in.role_name);
 }
 
 aws::iam::ListUsers::Response list_iam_users(Call& call, const aws::iam::ListUsers& in) {

@@ -13,7 +13,7 @@ namespace {
 aws::sts::Credentials session_for(const Call& call, const std::string& arn,
                                   aws::Member<std::int64_t> seconds) {
     const iam::Credentials it = call.gateway.identity_store().issue_session_credentials(
-        arn, "ASIA" + random_id(16), call.now + seconds.value_or(3600) * 1000);
+        arn, "ASIA" + random_id(16), call.now + seconds.value_or(3600) * 1000, call.now);
     return {.access_key_id = it.access_key,
             .secret_access_key = it.secret,
             .session_token = it.token,

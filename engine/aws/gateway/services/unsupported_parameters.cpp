@@ -160,7 +160,7 @@ private:
             if (!policy) continue;
             for (const iam::Statement& statement : policy->statements)
                 for (const iam::Condition& condition : statement.conditions)
-                    if (!iam::RequestContext::is_known_key(condition.key))
+                    if (!iam::RequestContext::is_known_key(condition.key) && !statement.revokes_sessions())
                         add(fmt::format(
                             "The condition key {} is never set here, so the policy treats it as missing.",
                             base::as_utf8(condition.key.substr(0, 64))));

@@ -15,12 +15,16 @@ constexpr base::TimestampMs role_session_ms = 7 * 24 * 3'600'000;
 } // namespace
 
 void apply_declared_identities(const local::DeclaredIam& declared, IamStore& store) {
-    for (const bool roles : {false, true})
-        std::erase_if(roles ? store.roles : store.users, [&](const auto& stored) {
-            const auto found = declared.identities.find(stored.first);
-            return stored.second.tags.contains(declared_tag) &&
-                   (found == declared.identities.end() || found->second.is_role != roles);
-        });
+    for (const bool roles : {false, true}) {
+        const auto stored = roles ? store.roles : store.users; // A copy, because the loop erases entries.
+        for (const auto& [name, identity] : stored) {
+            const auto found = declared.identities.find(name);
+            const bool is_declared = found != declared.identities.end() && found->second.is_role == roles;
+            if (is_declared || !identity.tags.contains(declared_tag)) continue;
+            roles ? store.erase_role(name) : store.erase_user(name);
+        }
+    }
+
     for (auto& [name, profile] : store.instance_profiles)
         if (!store.roles.contains(profile.role)) profile.role.clear();
     for (const auto& [name, wanted] : declared.identities) {
@@ -41,6 +45,7 @@ void apply_declared_identities(const local::DeclaredIam& declared, IamStore& sto
 base::Result<std::map<std::string, iam::Credentials>> declared_credentials(const IamStore& store) {
     const auto issuer = iam::IdentityStore::from_json(base::to_json(store));
     if (!issuer) return issuer.error();
+    const base::TimestampMs now = base::SystemClock().wall_ms();
     std::map<std::string, iam::Credentials> profiles;
     for (const auto& [name, user] : store.users)
         for (const auto& [id, secret] : user.access_keys)
@@ -50,7 +55,7 @@ base::Result<std::map<std::string, iam::Credentials>> declared_credentials(const
         if (role.tags.contains(declared_tag))
             profiles[name] = issuer->issue_session_credentials(
                 fmt::format("arn:aws:sts::{}:assumed-role/{}/riparium", iam::account_id, name),
-                "ASIA" + random_id(16), base::SystemClock().wall_ms() + role_session_ms);
+                "ASIA" + random_id(16), now + role_session_ms, now);
     for (const auto& [id, secret] : store.root_keys) profiles["root"] = {id, secret, {}};
     return profiles;
 }

@@ -58,6 +58,16 @@ std::string IamStore::arn_of(std::string_view type, const std::string& name,
                        entity ? std::string_view(entity->path) : new_path, name);
 }
 
+void IamStore::erase_user(const std::string& name) {
+    for (const auto& [id, secret] : users.at(name).access_keys) deleted_keys.push_back(id);
+    users.erase(name);
+}
+
+void IamStore::erase_role(const std::string& name) {
+    deleted_roles.insert(name);
+    roles.erase(name);
+}
+
 void IamStore::complete_policy_details() {
     std::erase_if(policy_details, [&](const auto& entry) { return !managed_policies.contains(entry.first); });
     for (const auto& [name, document] : managed_policies)
@@ -75,6 +85,7 @@ void IamStore::fields(base::JsonFields& f) {
     f.if_set("policyDetails", policy_details);
     f.if_set("instanceProfiles", instance_profiles);
     f.if_set("deletedKeys", deleted_keys);
+    f.if_set("deletedRoles", deleted_roles);
 }
 
 } // namespace gateway

@@ -74,7 +74,12 @@ struct IamStore {
     std::map<std::string, ManagedPolicy> policy_details;      ///< Has the same names as `managed_policies`.
     std::map<std::string, InstanceProfile> instance_profiles; ///< By name.
     std::vector<std::string> deleted_keys;                    ///< Rejected even with `any_credentials`.
+    /// Names. Unlike a role that never existed here, a deleted one does not stand for the root's permissions.
+    std::set<std::string> deleted_roles;
 
+    /// These two delete an existing identity, and record what must stop working.
+    void erase_user(const std::string& name);
+    void erase_role(const std::string& name);
     /// Returns the ARN of a "user", "role", "policy" or "instance-profile", which includes its path. One that
     /// does not exist gets `new_path`.
     std::string arn_of(std::string_view type, const std::string& name, std::string_view new_path = "/") const;

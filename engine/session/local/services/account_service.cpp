@@ -7,6 +7,19 @@
 #include <fmt/format.h>
 
 namespace local {
+namespace {
+
+/// In a container, the root's key is RIPARIUM_TOKEN. Only a start with the account stores the current token,
+/// so the stored key and its sessions may belong to a replaced one.
+std::string without_root_credentials(const std::string& document) {
+    base::JsonObject account = base::parse_object(document).value();
+    base::JsonObject& identities = base::make_object_at(account, "iam");
+    identities.erase("root");
+    identities.erase("sessionKey");
+    return base::json_text(account);
+}
+
+} // namespace
 
 void AccountService::register_commands(router::CommandRouter& router) {
     router.add_immediate<api::UseAccount>(
@@ -19,6 +32,9 @@ base::Result<> AccountService::prepare() {
     auto stored = load_account_document(cluster_.data_dir.path());
     if (!stored) return stored.error();
     document_ = std::move(*stored);
+    if (!document_.empty() && !cluster_.options.published.empty())
+        document_ = without_root_credentials(document_);
+
     const auto applied = apply(document_.empty() ? "{}" : document_);
     if (applied) return {};
     return base::Error(applied.error(),
