@@ -1,5 +1,6 @@
 #include "kafka/broker/jwks_cache.h"
 
+#include "base/json/members.h"
 #include "base/log.h"
 #include "kafka/security/jwt.h"
 
@@ -59,11 +60,16 @@ void JwksCache::get(const std::string& url, KeysCallback callback) {
 void JwksCache::on_keys_fetched(const base::Result<std::string>& keys) {
     expires_at_ = loop_.turn_time() + std::chrono::seconds(5);
     const base::Result<> usable = keys ? security::check_jwks(*keys) : keys.error();
-    if (usable)
-        keys_ = *keys;
-    else
-        base::log::warn("security", "could not refresh the JWKS, keeping the cached keys: {}",
+    // An issuer revokes its last key by publishing a set without it.
+    const auto document = keys ? base::parse_object(*keys) : std::nullopt;
+    const bool is_key_set = usable || (document && document->contains("keys"));
+    if (is_key_set) keys_ = *keys;
+    if (!usable)
+        base::log::warn("security", "{}: {}",
+                        is_key_set ? "every OAUTHBEARER token is now rejected"
+                                   : "could not refresh the JWKS, keeping the cached keys",
                         usable.error().detail);
+
     for (const KeysCallback& callback : std::exchange(waiting_, {})) callback(keys_);
 }
 
