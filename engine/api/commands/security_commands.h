@@ -32,7 +32,8 @@ struct SetNetworkRules {
 /// Sets the AWS account's configuration for this cluster. Also works while the cluster is stopped.
 struct UseAccount {
     /// JSON with "arn", "iam" (see iam::IdentityStore), "policy", "serverless", "threeCopies", "most" (limits
-    /// by node::Rate) and "ingress" (a net::IngressPolicy). It contains secret keys.
+    /// by node::Rate), "clientCertificates" (serial numbers) and "ingress" (a net::IngressPolicy). It
+    /// contains secret keys.
     std::string document;
 
     Impact impact() const { return {.effect = Effect::destroys, .needs_this_machine = true}; }

@@ -58,6 +58,17 @@ void delete_cluster_data(const std::filesystem::path& folder, const std::stop_to
         base::log::warn("gateway", "{}", removed.error().detail);
 }
 
+/// Every Private CA signs with the account's key, so brokers tell their certificates apart by serial number.
+JsonArray trusted_client_serials(const AcmPcaStore& store, const msk::Provisioned& cluster) {
+    JsonArray serials;
+    for (const std::string& listed :
+         cluster.authentication.certificate_authorities.value_or(std::vector<std::string>()))
+        if (const PrivateCa* authority = find_in(store.authorities, listed))
+            for (const auto& [arn, certificate] : authority->certificates)
+                serials.emplace_back(arn.substr(arn.rfind('/') + 1));
+    return serials;
+}
+
 /// The next start reads the account's rules from the data folder, perhaps while the account is closed.
 void update_stopped_cluster(const Cluster& cluster, JsonObject document, bool logs_failure) {
     if (cluster.info.state == msk::ClusterState::deleting) return;
@@ -349,6 +360,8 @@ JsonObject ClusterReconciler::account_document() const {
     if (!entry().adopted)
         document["ingress"] =
             to_json(ingress_policy(gateway_.store().ec2, info, gateway_.store().settings.strict));
+    if (!entry().adopted && info.provisioned)
+        document["clientCertificates"] = trusted_client_serials(gateway_.store().acm_pca, *info.provisioned);
     if (gateway_.store().settings.enforce) {
         const msk::Throughput limits = msk::throughput_of(info);
         document["most"] = {{"in", limits.in},

@@ -112,6 +112,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     node::Config identity;
     identity.name = "schema-registry";
     identity.endpoint.host = host;
+    identity.account = cluster_.plan.brokers.front().account;
     identity.settings = cluster_.plan.brokers.front().settings;
     identity.listeners.push_back({cluster_.public_host.empty() ? "SSL" : "SSL_PUBLIC",
                                   base::SecurityProtocol::ssl,

@@ -1,5 +1,6 @@
 #include "kafka/node/account.h"
 
+#include "base/text.h"
 #include "kafka/iam/cluster_access.h"
 
 namespace node {
@@ -27,9 +28,22 @@ base::Result<> Account::set(std::string_view document, bool allow_any_credential
     for (std::size_t i = 0; i < rates.size(); ++i)
         limits_.at(i) = base::number_at(base::object_at(*root, "most"), rates[i]);
     forces_three_replicas_ = base::flag_at(*root, "threeCopies");
+
+    std::optional<std::set<std::string>> trusted_serials;
+    if (root->contains("clientCertificates")) {
+        const std::vector<std::string> serials = base::texts_at(*root, "clientCertificates");
+        trusted_serials.emplace(serials.begin(), serials.end());
+    }
+
     const std::lock_guard lock(mutex_);
     access_ = std::move(access);
+    trusted_serials_ = std::move(trusted_serials);
     return {};
+}
+
+bool Account::trusts_certificate(std::string_view serial) const {
+    const std::lock_guard lock(mutex_);
+    return !trusted_serials_ || trusted_serials_->contains(base::lower_case(serial));
 }
 
 std::shared_ptr<const iam::ClusterAccess> Account::access() const {

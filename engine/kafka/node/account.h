@@ -9,6 +9,8 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
+#include <set>
 
 namespace iam {
 struct ClusterAccess;
@@ -31,6 +33,9 @@ public:
 
     /// Never null.
     std::shared_ptr<const iam::ClusterAccess> access() const;
+    /// Whether a client certificate with the account's signature comes from a Private CA that the cluster
+    /// lists. `serial` is hexadecimal.
+    bool trusts_certificate(std::string_view serial) const;
     /// Returns the limit, or 0 for unlimited.
     std::int64_t rate_limit(Rate rate) const { return limits_[static_cast<std::size_t>(rate)]; }
     /// Whether topics always get a replication factor of 3, as on Express and Serverless.
@@ -43,6 +48,7 @@ public:
 private:
     mutable std::mutex mutex_;
     std::shared_ptr<const iam::ClusterAccess> access_;
+    std::optional<std::set<std::string>> trusted_serials_; ///< Lower case. Unset if the cluster has no list.
     mutable std::map<std::int32_t, std::size_t> groups_;
     std::array<std::atomic<std::int64_t>, 6> limits_{};
     std::atomic<bool> forces_three_replicas_{false};

@@ -62,14 +62,20 @@ bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca
 /// Maps client certificates to principals by ssl.principal.mapping.rules. Client listeners also trust the
 /// account's CA, with which older versions signed the nodes of every cluster, so only `own_ca` can vouch for
 /// a node.
-net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules rules,
-                                                      const std::filesystem::path& own_ca) {
-    return [rules = std::move(rules), own_ca](const x509_st& certificate) -> Result<net::TlsPeer> {
+net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules rules, const Secrets& secrets,
+                                                      std::shared_ptr<const node::Account> account) {
+    return [rules = std::move(rules), account = std::move(account), own_ca = secrets.authority(),
+            account_ca = secrets.account_authority()](const x509_st& certificate) -> Result<net::TlsPeer> {
         const crypto::CertificateInfo facts = crypto::describe(certificate);
         if (facts.node && !is_signed_by_ca(certificate, own_ca))
             return Error(
                 ErrorCategory::permission_denied,
                 fmt::format("{} is a node certificate that this cluster's CA did not sign", facts.subject));
+        if (!account->trusts_certificate(facts.serial) && is_signed_by_ca(certificate, account_ca))
+            return Error(ErrorCategory::permission_denied,
+                         fmt::format("the CA of {} is not in the cluster's CertificateAuthorityArnList",
+                                     facts.subject));
+
         const auto principal = rules.principal(facts.subject);
         if (!principal)
             return Error(ErrorCategory::permission_denied,
@@ -119,7 +125,7 @@ Result<> NodeTls::configure_tls(node::Config& node, net::ClientCertificate certi
         auto context =
             inter_node ? net::TlsContext::server(*files, net::ClientCertificate::required, verify_node_peer)
                        : net::TlsContext::server(*files, client_auth,
-                                                 rule_based_principal_mapper(*rules, secrets_.authority()));
+                                                 rule_based_principal_mapper(*rules, secrets_, node.account));
         if (!context) return context.error();
         listeners_.push_back({*context, node.name, inter_node});
         entry.tls = std::move(*context);

@@ -212,6 +212,10 @@ base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wan
     return made;
 }
 
+fs::path Secrets::account_authority() const {
+    return folder_ / account_ca_file;
+}
+
 base::Result<> Secrets::store_issued(const std::string& certificates) const {
     const auto info = crypto::describe(certificates);
     if (!info) return info.error();

@@ -46,6 +46,8 @@ public:
 
     /// The CA of clients and nodes. For in-cluster traffic, also check CertificateInfo::node.
     std::filesystem::path authority() const { return folder_ / "ca.pem"; }
+    /// The account's CA. The file exists only if that CA has cross-certified authority().
+    std::filesystem::path account_authority() const;
     /// The CAs whose client certificates are accepted: authority(), and the account's CA if there is one.
     std::filesystem::path client_authorities() const;
     /// The clients' trust store. The CAs of imported broker certificates are not trusted to sign clients.
