@@ -5,6 +5,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/pipelines/source_connection.h"
 #include "base/assert.h"
 #include "base/topics/service_topics.h"
 #include "services/replication/selection.h"
@@ -46,6 +47,30 @@ bool starts_earliest(const ReplicatorEntry& replicator) {
 
 bool uses_identical_topic_names(const ReplicatorEntry& replicator) {
     return replicator.replication.topics.naming == TopicNaming::identical;
+}
+
+/// Source: the Amazon MSK Developer Guide, "Network requirements". REQUIRES: both clusters are running.
+base::Result<> check_replicator_ingress(AwsGateway& gateway, const ReplicatorEntry& replicator) {
+    for (const ReplicatorCluster& cluster : replicator.clusters) {
+        // A source in another region is reached through multi-VPC private connectivity.
+        if (iam::region_of(cluster.arn) != iam::region_of(replicator.replication.target_arn)) continue;
+        const ClusterReconciler* reconciler = gateway.reconciler(cluster.arn);
+        if (!reconciler) continue;
+
+        const std::vector<std::string> subnets = texts_at(cluster.other_members, "vpcConfig.subnetIds");
+        const ServiceRoute route{ServiceRoute::Kind::own_interfaces,
+                                 {subnets.empty() ? "" : subnets.front(),
+                                  texts_at(cluster.other_members, "vpcConfig.securityGroupIds")}};
+
+        const api::SecurityRow& security = reconciler->rows().cluster.security;
+        for (const api::ListenerRow& listener : security.listeners) {
+            if (listener.kind != source_listener(security.plan, {})) continue;
+            if (const auto admitted = check_service_ingress(gateway, cluster.arn, route, listener.port);
+                !admitted)
+                return admitted;
+        }
+    }
+    return {};
 }
 
 } // namespace
@@ -167,6 +192,10 @@ void Replicator::run_next_step() {
             return;
         }
         begin(*both->source);
+    }
+    if (const auto admitted = check_replicator_ingress(gateway_, entry()); !admitted) {
+        entry().last_error = admitted.error().detail;
+        return;
     }
     for (const Side side : {Side::source, Side::target}) // kafka-cluster:Connect
         if (!is_allowed(side, wire::ResourceType::cluster, {wire::AclOperation::unknown})) return;

@@ -37,6 +37,7 @@ base::Result<client::ClusterOptions> lookup_options(const SourceConnection& conn
         options->connection.login_provider = std::make_shared<SourceTokenProvider>(connection.iam_token);
     options->connection.client_id = client_id;
     options->connection.requires_own_server = connection.requires_own_server;
+    options->connection.is_admitted = connection.is_admitted;
     options->operation_timeout = options->connection.request_timeout = std::chrono::seconds(5);
     options->missing_topic_timeout = std::chrono::milliseconds(200);
     return options;

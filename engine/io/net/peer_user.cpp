@@ -110,7 +110,7 @@ PeerKind kind_of_process(int pid) {
 }
 
 /// Returns nothing if the process does not have the socket open.
-std::optional<PeerKind> kind_of_socket_in(int pid, std::uint32_t inode) {
+std::optional<Peer> peer_with_socket(int pid, std::uint32_t inode) {
     const std::string target = "socket:[" + std::to_string(inode) + ']', folder = proc_path(pid, "fd/");
     for (const int descriptor : numbered_entries(folder)) {
         const std::string link = folder + std::to_string(descriptor);
@@ -119,7 +119,9 @@ std::optional<PeerKind> kind_of_socket_in(int pid, std::uint32_t inode) {
         // Another process may have taken the ID in the meantime.
         struct stat socket{};
         if (::stat(link.c_str(), &socket) != 0 || socket.st_ino != inode) return std::nullopt;
-        return (socket.st_mode & ACCESSPERMS) == 0 ? PeerKind::proxy : kind;
+        const bool is_proxy = (socket.st_mode & ACCESSPERMS) == 0;
+        const bool is_admitted = kind == PeerKind::owner && (socket.st_mode & S_ISVTX) != 0;
+        return Peer{is_proxy ? PeerKind::proxy : kind, pid, is_admitted};
     }
     return std::nullopt;
 }
@@ -145,10 +147,10 @@ Peer identify_peer_process(const Endpoint& local, const Endpoint& remote) {
     std::vector<int> processes = numbered_entries("/proc");
     processes.insert(processes.begin(), previous_client);
     for (const int pid : processes)
-        if (const auto kind = kind_of_socket_in(pid, socket->idiag_inode)) {
+        if (const auto peer = peer_with_socket(pid, socket->idiag_inode)) {
             previous_client = pid;
-            if (*kind != PeerKind::stranger) by_cookie[cookie] = {*kind, pid}; // A failure may be temporary.
-            return {*kind, pid};
+            if (peer->kind != PeerKind::stranger) by_cookie[cookie] = *peer; // A failure may be temporary.
+            return *peer;
         }
     return {};
 }
@@ -156,6 +158,11 @@ Peer identify_peer_process(const Endpoint& local, const Endpoint& remote) {
 bool mark_as_proxy(int socket) {
     // The mode of a TCP socket has no other effect, and /proc shows it.
     return ::fchmod(socket, 0) == 0 || !can_identify_peers();
+}
+
+void mark_as_admitted(int socket) {
+    struct stat status{};
+    if (::fstat(socket, &status) == 0) ::fchmod(socket, (status.st_mode & ACCESSPERMS) | S_ISVTX);
 }
 
 bool is_own_server(const Endpoint& local, const Endpoint& remote) {

@@ -24,7 +24,8 @@ PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);
 
 struct Peer {
     PeerKind kind = PeerKind::stranger;
-    int pid = 0; ///< A process that has the socket open. Unspecified for a stranger.
+    int pid = 0;              ///< A process that has the socket open. Unspecified for a stranger.
+    bool is_admitted = false; ///< See mark_as_admitted().
 };
 /// Like identify_peer().
 Peer identify_peer_process(const Endpoint& local, const Endpoint& remote);
@@ -32,6 +33,11 @@ Peer identify_peer_process(const Endpoint& local, const Endpoint& remote);
 /// Makes every process identify `socket` as PeerKind::proxy. Call it before connecting, and do not connect
 /// if it returns false.
 [[nodiscard]] bool mark_as_proxy(int socket);
+
+/// Tells the listeners of every process that the AWS gateway has already applied the security groups to
+/// `socket` (decision 0149). Call it before connecting, and after mark_as_proxy(). If it fails, the listener
+/// treats the client like any local program.
+void mark_as_admitted(int socket);
 
 /// Whether the server at `remote`, to which this process has connected from `local`, runs as the same user.
 /// The server need not have accepted the connection yet. It does not block.

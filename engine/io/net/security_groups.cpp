@@ -75,6 +75,11 @@ void IngressPolicy::fields(base::JsonFields& f) {
     f("localClient", local_client);
 }
 
+bool IngressPolicy::is_closed(std::uint16_t port) const {
+    return !groups.empty() &&
+           std::ranges::none_of(rules, [&](const IngressRule& it) { return rule_has_port(it, port); });
+}
+
 std::string IngressPolicy::missing_rule(const std::string& address, const Placement& client,
                                         std::uint16_t port) const {
     const auto subnet = subnets.find(client.subnet);
@@ -107,9 +112,7 @@ std::shared_ptr<const IngressPolicy> SecurityGroups::policy() const {
 }
 
 bool SecurityGroups::is_closed(std::uint16_t port) const {
-    const auto now = policy();
-    return !now->groups.empty() &&
-           std::ranges::none_of(now->rules, [&](const IngressRule& it) { return rule_has_port(it, port); });
+    return policy()->is_closed(port);
 }
 
 std::string SecurityGroups::missing_local_rule(std::uint16_t port) const {
@@ -125,6 +128,8 @@ std::string SecurityGroups::missing_rule(const Endpoint& local, const Endpoint& 
     if (missing.empty() || !address.starts_with("127.")) return missing;
     // Only a process of the same user has a PID here, so nobody else can claim a group.
     const Peer peer = identify_peer_process(local, remote);
+    if (peer.is_admitted) return {};
+
     Placement client = now->local_client;
     if (peer.kind == PeerKind::stranger || peer.kind == PeerKind::proxy)
         return now->missing_rule(address, client, port);

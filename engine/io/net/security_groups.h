@@ -43,6 +43,8 @@ struct IngressPolicy {
     std::map<std::string, std::string> subnets; ///< CIDR ranges by subnet ID.
     Placement local_client;                     ///< The placement without the variables above.
 
+    /// Whether no rule has the port, so that it does not matter who connects.
+    bool is_closed(std::uint16_t port) const;
     /// Returns a message fragment that names the missing rule, or an empty string if the client may connect.
     /// A CIDR range must contain `address`, or the last usable address of the client's subnet. Pure.
     std::string missing_rule(const std::string& address, const Placement& client, std::uint16_t port) const;
@@ -57,7 +59,6 @@ public:
     void set(IngressPolicy policy);
     std::shared_ptr<const IngressPolicy> policy() const;
 
-    /// Whether no rule has the port, so that it does not matter who connects.
     bool is_closed(std::uint16_t port) const;
     /// IngressPolicy::missing_rule() for a local process without the variables.
     std::string missing_local_rule(std::uint16_t port) const;

@@ -49,6 +49,7 @@ struct ConnectionOptions {
     std::shared_ptr<net::Links> observed_links;
     /// Without TLS, the broker must run as this user (decision 0111). A link table implies this.
     bool requires_own_server = false;
+    bool is_admitted = false; ///< See net::mark_as_admitted().
     /// The TLS configuration; null for plaintext. With a link table, TLS is used only if the listener uses
     /// it. connect() completes the handshake.
     std::shared_ptr<const net::TlsContext> tls;

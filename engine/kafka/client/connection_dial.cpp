@@ -1,6 +1,7 @@
 // Reaching the peer: name lookup, TCP and the SOCKS5 handshake. Source: RFC 1928.
 #include "io/net/completion_token.h"
 #include "io/net/descriptor.h"
+#include "io/net/peer_user.h"
 #include "kafka/client/connection_state.h"
 #include "kafka/client/handoff.h"
 
@@ -140,6 +141,7 @@ Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tc
         socket.open(addresses[i].protocol(), error);
         if (!error) {
             net::close_on_exec(socket.native_handle());
+            if (options.is_admitted) net::mark_as_admitted(socket.native_handle());
             bind_source();
             // A silent address leaves time for the remaining ones.
             const base::Instant now = timeout_now();

@@ -17,10 +17,11 @@ struct Connection {
     bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
     /// If false, brokers never take the client for the owner. Another principal may have chosen its topics.
     bool acts_as_owner = false;
+    bool is_admitted = false; ///< See net::mark_as_admitted().
 
     bool operator==(const Connection& other) const {
         return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
-               principal == other.principal;
+               principal == other.principal && is_admitted == other.is_admitted;
     }
 };
 

@@ -18,6 +18,12 @@ int open_proxy_socket(int domain, int type, int protocol, void*) {
     return -1;
 }
 
+int open_admitted_socket(int domain, int type, int protocol, void* opaque) {
+    const int socket = open_proxy_socket(domain, type, protocol, opaque);
+    if (socket >= 0) net::mark_as_admitted(socket);
+    return socket;
+}
+
 /// Returns 0 or an errno. It blocks only the thread that librdkafka has for this broker.
 int connect_to_own_server(int socket, const sockaddr* address, int size, const char*, void*) {
     constexpr int timeout_ms = 500;
@@ -68,7 +74,9 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(base::ErrorCategory::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
-    if (!state_->connection.acts_as_owner) rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
+    if (!state_->connection.acts_as_owner)
+        rd_kafka_conf_set_socket_cb(conf.get(), state_->connection.is_admitted ? open_admitted_socket
+                                                                               : open_proxy_socket);
     if (state_->connection.requires_own_server)
         rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));

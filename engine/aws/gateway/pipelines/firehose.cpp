@@ -155,7 +155,9 @@ JsonObject create_delivery_stream(Call& call, const aws::firehose::CreateDeliver
     if (const auto& encryption = in.delivery_stream_encryption_configuration_input; encryption.is_set())
         apply_stream_encryption(stream, *encryption);
     if (!stream.msk_source.is_set()) return store_new_stream(stream, call, std::nullopt);
-    return with_start_offsets(call, msk_connection(call.gateway, *stream.msk_source->msk_cluster_arn, {}),
+    return with_start_offsets(call,
+                              msk_connection(call.gateway, *stream.msk_source->msk_cluster_arn, {},
+                                             {ServiceRoute::Kind::private_link}),
                               starting_position_of(delivery_stream_arn(call, stream.name), stream),
                               std::bind_front(store_new_stream, stream));
 }

@@ -83,12 +83,15 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
     }
     config.cannot_read = source_denial(gateway, stream, cluster);
     if (config.cannot_read) return;
-    auto connection = msk_connection(gateway, cluster, {});
+    auto connection = msk_connection(gateway, cluster, {}, {ServiceRoute::Kind::private_link});
     if (connection)
         config.connection = std::move(*connection);
     else if (connection.error().is(base::ErrorCategory::unavailable))
         config.cannot_read = {"MSK.ConnectionFailed", "The cluster is not running.",
                               "Start the cluster. Delivery resumes by itself."};
+    else if (connection.error().is(base::ErrorCategory::permission_denied))
+        config.cannot_read = {"MSK.ConnectionFailed", connection.error().detail,
+                              "Delivery resumes by itself."};
     else
         config.cannot_read = {"MSK.AccessDenied", "The cluster has no listener that Firehose can use.",
                               "Enable IAM authentication on the cluster. Delivery resumes by itself."};

@@ -69,7 +69,7 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
     return out;
 }
 
-void check_source_access(const Call& call, const MappingSettings& settings) {
+void check_source_access(const MappingSettings& settings) {
     int logins = 0;
     for (const SourceAccess& access : settings.source_access) {
         const bool for_msk =
@@ -80,9 +80,6 @@ void check_source_access(const Call& call, const MappingSettings& settings) {
         if (settings.cluster_arn.empty() ? !is_known : !for_msk)
             throw_invalid_mapping(fmt::format(
                 "The source access type {} is not supported for this event source.", access.type));
-        if (access.type.starts_with("VPC_"))
-            call.add_note(
-                fmt::format("{} has no effect here. The poller runs on this machine.", access.type));
         if (is_login && ++logins > 1)
             throw_invalid_mapping("SourceAccessConfigurations can have only one authentication method.");
     }
@@ -194,7 +191,7 @@ void apply_mapping_request(const Call& call, const Request& in, EventSourceMappi
     for (const FilterPattern& filter : settings.filters)
         if (const auto parsed = pipelines::EventFilter::parse({filter.pattern}); !parsed)
             throw_invalid_mapping(parsed.error().detail);
-    check_source_access(call, settings);
+    check_source_access(settings);
     check_error_handling(call, settings);
 }
 

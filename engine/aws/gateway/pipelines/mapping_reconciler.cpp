@@ -23,6 +23,17 @@ std::string mapping_source(const MappingSettings& settings) {
                                         : settings.cluster_arn;
 }
 
+/// Reads the URIs "subnet:ID" and "security_group:ID" of a self-managed source.
+net::Placement poller_placement(const MappingSettings& settings) {
+    net::Placement placement;
+    for (const SourceAccess& access : settings.source_access) {
+        const std::string id = access.uri.substr(access.uri.find(':') + 1);
+        if (access.type == "VPC_SECURITY_GROUP") placement.groups.push_back(id);
+        if (access.type == "VPC_SUBNET" && placement.subnet.empty()) placement.subnet = id;
+    }
+    return placement;
+}
+
 /// Lambda finds the brokers with the function's role, and accepts either version of DescribeCluster.
 std::string cluster_lookup_denial(AwsGateway& gateway, const std::string& role,
                                   const std::string& cluster_arn) {
@@ -94,12 +105,15 @@ mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const s
         for (const SourceAccess& access : settings.source_access)
             (access.type == "SASL_SCRAM_512_AUTH" ? login.scram_secret_arn : login.certificate_secret_arn) =
                 access.uri;
-        return msk_connection(gateway, settings.cluster_arn, login);
+        return msk_connection(gateway, settings.cluster_arn, login, {ServiceRoute::Kind::cluster_interfaces});
     }
-    pipelines::SourceConnection connection{.bootstrap_servers = mapping_source(settings)};
+
+    auto connection =
+        self_managed_connection(gateway, settings.bootstrap_servers, poller_placement(settings));
+    if (!connection) return connection;
     for (const SourceAccess& access : settings.source_access)
         if (!access.type.starts_with("VPC_"))
-            if (const auto added = add_source_secret(gateway, role, access.type, access.uri, connection);
+            if (const auto added = add_source_secret(gateway, role, access.type, access.uri, *connection);
                 !added)
                 return added.error();
     return connection;

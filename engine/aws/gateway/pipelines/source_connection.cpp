@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
+#include "base/text.h"
 #include "services/aws_sdk/msk_client.h"
 
 #include <algorithm>
@@ -32,6 +33,8 @@ void add_iam_login(AwsGateway& gateway, const std::string& cluster_arn, const st
     };
 }
 
+} // namespace
+
 api::ListenerKind source_listener(const api::ListenerPlan& plan, const SourceLogin& login) {
     if (!login.scram_secret_arn.empty()) return api::ListenerKind::scram;
     if (!login.certificate_secret_arn.empty()) return api::ListenerKind::tls;
@@ -40,10 +43,9 @@ api::ListenerKind source_listener(const api::ListenerPlan& plan, const SourceLog
                                                                             : api::ListenerKind::plaintext;
 }
 
-} // namespace
-
 base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, const std::string& cluster_arn,
-                                                         const SourceLogin& login) {
+                                                         const SourceLogin& login,
+                                                         const ServiceRoute& route) {
     if (!gateway.store().msk.clusters.contains(cluster_arn))
         return base::Error(
             base::ErrorCategory::not_found,
@@ -64,7 +66,10 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                                       : "The cluster does not accept the authentication method of the "
                                         "secret. Enable that method on "
                                         "the cluster, or remove the secret.");
-    pipelines::SourceConnection connection{.bootstrap_servers = listener->bootstrap};
+    if (const auto admitted = check_service_ingress(gateway, cluster_arn, route, listener->port); !admitted)
+        return admitted.error();
+
+    pipelines::SourceConnection connection{.bootstrap_servers = listener->bootstrap, .is_admitted = true};
     connection.requires_own_server = kind == api::ListenerKind::plaintext;
     if (kind == api::ListenerKind::plaintext) return connection;
     connection.properties = {{"security.protocol", "SSL"}, {"ssl.ca.location", security.authority_file}};
@@ -79,6 +84,34 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                                   login.certificate_secret_arn, connection);
     if (!added) return added.error();
     return connection;
+}
+
+base::Result<pipelines::SourceConnection> self_managed_connection(AwsGateway& gateway,
+                                                                  const std::vector<std::string>& servers,
+                                                                  const net::Placement& placement) {
+    const ServiceRoute route{ServiceRoute::Kind::own_interfaces, placement};
+    std::set<std::string> admitted_servers;
+    for (const auto& [arn, cluster] : gateway.store().msk.clusters) {
+        const ClusterReconciler* reconciler = gateway.reconciler(arn);
+        if (!reconciler) continue;
+
+        for (const api::ListenerRow& listener : reconciler->rows().cluster.security.listeners)
+            for (const std::string& broker : base::split(listener.bootstrap, ',')) {
+                if (std::ranges::count(servers, broker) == 0) continue;
+                if (const auto admitted = check_service_ingress(gateway, arn, route, listener.port);
+                    !admitted)
+                    return admitted.error();
+                admitted_servers.insert(broker);
+            }
+    }
+
+    // Another address may be a removed broker, or lead to a cluster whose groups were not checked.
+    const bool is_admitted = !admitted_servers.empty();
+    std::vector<std::string> used = servers;
+    if (is_admitted)
+        std::erase_if(used, [&](const std::string& server) { return !admitted_servers.contains(server); });
+    return pipelines::SourceConnection{.bootstrap_servers = fmt::format("{}", fmt::join(used, ",")),
+                                       .is_admitted = is_admitted};
 }
 
 base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_arn, std::string_view type,

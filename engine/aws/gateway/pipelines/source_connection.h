@@ -3,6 +3,8 @@
 // methods".
 #pragma once
 
+#include "api/rows/listeners.h"
+#include "aws/gateway/upstream/network_cache.h"
 #include "features/pipelines/kafka_source.h"
 
 namespace gateway {
@@ -15,11 +17,20 @@ struct SourceLogin {
     std::string scram_secret_arn, certificate_secret_arn;
 };
 
-/// Uses the secret if there is one, and otherwise IAM, TLS or plaintext, in this order. The result is stable
-/// while the cluster's listeners and the secret are. An error has the cause and the next step; its code is
-/// `unavailable` while the cluster is not running.
+/// Returns the listener for the secret if there is one, and otherwise IAM, TLS or plaintext, in this order.
+api::ListenerKind source_listener(const api::ListenerPlan& plan, const SourceLogin& login);
+
+/// Connects to source_listener(). The result is stable while the cluster's listeners and the secret are. An
+/// error has the cause and the next step. Its category is `unavailable` while the cluster is not running, and
+/// `permission_denied` if its security groups block `route`.
 base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, const std::string& cluster_arn,
-                                                         const SourceLogin& login);
+                                                         const SourceLogin& login, const ServiceRoute& route);
+
+/// Returns a connection without credentials. If the servers are brokers of the account, their security groups
+/// must admit `placement`.
+base::Result<pipelines::SourceConnection> self_managed_connection(AwsGateway& gateway,
+                                                                  const std::vector<std::string>& servers,
+                                                                  const net::Placement& placement);
 
 /// Adds a secret's credentials to the connection. `type` is a type of Lambda's SourceAccessConfiguration,
 /// such as "SASL_SCRAM_512_AUTH" or "SERVER_ROOT_CA_CERTIFICATE". The role must be allowed to read the

@@ -60,7 +60,7 @@ constexpr UnsupportedParameter ignored_parameters[] = {
      "The backup is written together with the transformed records."},
     {"iam", "MaxSigninSessionDuration ResetMaxSigninSessionDuration", "There is no console sign-in."},
     {"iam", "AddRoleToInstanceProfile", "There are no instances. Use sts:AssumeRole to act as the role."},
-    {"kafka", "CreateVpcConnection RejectClientVpcConnection vpcConnectivity vpcConfig",
+    {"kafka", "CreateVpcConnection RejectClientVpcConnection vpcConnectivity",
      "Every client uses the cluster's ordinary listeners."},
     {"kafka", "networkType", "Brokers have only IPv4 addresses.", "IPV4"},
     {"kafka", "rebalancing.status", "Partitions move only when you reassign them.", "PAUSED"},

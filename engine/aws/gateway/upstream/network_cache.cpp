@@ -132,6 +132,27 @@ net::IngressPolicy ingress_policy(const Ec2Store& ec2, const msk::ClusterInfo& c
     return policy;
 }
 
+base::Result<> check_service_ingress(AwsGateway& gateway, const std::string& cluster_arn,
+                                     const ServiceRoute& route, std::uint16_t port) {
+    const AccountStore& store = gateway.store();
+    const Cluster& cluster = store.msk.clusters.at(cluster_arn);
+    if (cluster.adopted) return {}; // It has no security groups.
+
+    const net::IngressPolicy policy = ingress_policy(store.ec2, cluster.info, store.settings.strict);
+    if (route.kind == ServiceRoute::Kind::private_link && !policy.is_closed(port)) return {};
+
+    net::Placement client{policy.local_client.subnet, policy.groups};
+    if (route.kind == ServiceRoute::Kind::own_interfaces) client = route.placement;
+    if (client.groups.empty() && !client.subnet.empty()) client.groups = policy.local_client.groups;
+
+    const std::string missing = policy.missing_rule("127.0.0.1", client, port);
+    if (missing.empty()) return {};
+    return base::Error(base::ErrorCategory::permission_denied,
+                       fmt::format("The cluster's security groups block the connection: {}. Add the rule "
+                                   "with 'aws ec2 authorize-security-group-ingress'.",
+                                   missing));
+}
+
 void check_network_change(AwsGateway& gateway, const std::string& operation,
                           const base::JsonObject& parameters) {
     for (const auto& [name, value] : parameters) {

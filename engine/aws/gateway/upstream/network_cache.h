@@ -16,6 +16,23 @@ class AwsGateway;
 /// to read, so it allows every client unless the account is `strict`. Pure.
 net::IngressPolicy ingress_policy(const Ec2Store& ec2, const msk::ClusterInfo& cluster, bool strict);
 
+/// How an AWS service reaches a cluster.
+struct ServiceRoute {
+    enum class Kind {
+        cluster_interfaces, ///< From the cluster's own subnets and groups, like a mapping for MSK.
+        own_interfaces,     ///< From `placement`. In a subnet and without groups, it has the default group.
+        private_link, ///< From no address or group of the VPC, like Firehose. Any rule with the port admits
+                      ///< it.
+    };
+    Kind kind = Kind::cluster_interfaces;
+    net::Placement placement;
+};
+
+/// Fails with `permission_denied`, the missing rule and the next step, unless the cluster's security groups
+/// let the service connect to `port`. REQUIRES: the cluster exists. Source: decision 0149.
+base::Result<> check_service_ingress(AwsGateway& gateway, const std::string& cluster_arn,
+                                     const ServiceRoute& route, std::uint16_t port);
+
 /// Throws the ApiError with which EC2 would reject a request that the emulator accepts: the deletion of a
 /// cluster's subnet or security group, or a rule with an invalid CIDR range.
 void check_network_change(AwsGateway& gateway, const std::string& operation,
