@@ -4,11 +4,11 @@
 #include "api/commands/security_commands.h"
 #include "app/ctl/commands/run.h"
 #include "app/ctl/input_file.h"
-#include "io/crypto/pkcs12.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/control/security_json.h"
 #include "session/local/security/secrets.h"
+#include "session/local/security/trust_stores.h"
 
 #include <boost/json.hpp>
 #include <cstdlib>
@@ -43,47 +43,17 @@ base::Result<> write_configs_for_all_languages(const fs::path& folder, const api
     return {};
 }
 
-/// Returns the content of the first of these files that can be read, or an empty string. Null is skipped.
-std::string first_readable_file(std::initializer_list<const char*> paths) {
-    for (const char* path : paths)
-        if (path != nullptr)
-            if (auto text = read_input_file(path, 16)) return std::move(*text);
-    return {};
-}
-
 } // namespace
 
 base::Result<> add_trust_variables(const api::ClusterRow& cluster, base::JsonObject& environment) {
-    const std::string own = first_readable_file({cluster.security.authority_file.c_str()});
-    if (own.empty()) return {}; // No listener uses TLS.
-    // The locations are those of Debian, Fedora (two), SUSE and Alpine.
-    const std::string bundle =
-        own + first_readable_file({std::getenv("SSL_CERT_FILE"), "/etc/ssl/certs/ca-certificates.crt",
-                                   "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
-                                   "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
-                                   "/etc/ssl/cert.pem"});
-    const fs::path folder = fs::path(cluster.data_dir) / cluster_account_folder;
-    environment["RIPARIUM_CA"] = cluster.security.authority_file;
-    for (const auto& [variable, name, text] :
-         {std::tuple{"SSL_CERT_FILE", "ca-bundle.pem", bundle},
-          {"NODE_EXTRA_CA_CERTS", "ca-node.pem",
-           own + first_readable_file({std::getenv("NODE_EXTRA_CA_CERTS")})}}) {
-        if (const auto written = storage::write_private_file(folder / name, text); !written) return written;
-        environment[variable] = (folder / name).string();
-    }
+    const auto authorities = read_input_file(cluster.security.authority_file, 16);
+    if (!authorities) return {}; // No listener uses TLS.
 
-    // A truststore replaces Java's, so none is set if the user has chosen one or no public CA was found.
-    const char* const inherited = std::getenv("JAVA_TOOL_OPTIONS");
-    const std::string java_options = inherited ? inherited : "";
-    if (bundle == own || java_options.find("javax.net.ssl.trustStore") != std::string::npos) return {};
-    constexpr const char* password = "changeit"; // Java's default. The file holds no secret.
-    const auto store = crypto::trust_store(bundle, password);
-    if (!store) return store.error();
-    const fs::path file = folder / "ca-bundle.p12";
-    environment["JAVA_TOOL_OPTIONS"] =
-        fmt::format(R"(-Djavax.net.ssl.trustStore="{}" -Djavax.net.ssl.trustStorePassword={} {})",
-                    file.string(), password, java_options);
-    return storage::write_private_file(file, base::as_text(*store));
+    const auto variables =
+        local::write_trust_stores(fs::path(cluster.data_dir) / cluster_account_folder, *authorities);
+    if (!variables) return variables.error();
+    for (const auto& [name, value] : *variables) environment[name] = value;
+    return {};
 }
 
 base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterResources& declared) {

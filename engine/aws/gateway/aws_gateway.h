@@ -4,6 +4,7 @@
 
 #include "aws/gateway/account.h"
 #include "aws/gateway/call.h"
+#include "aws/gateway/pipelines/function_trust.h"
 #include "aws/gateway/store/account_store.h"
 #include "io/http/server.h"
 #include "kafka/iam/cluster_access.h"
@@ -62,6 +63,7 @@ public:
     ComponentInstalls& component_installs() { return *component_installs_; }
     Upstream& upstream() { return *upstream_; }
     NetworkCache& network_cache() { return *network_cache_; }
+    FunctionTrust& function_trust() { return function_trust_; }
     MappingReconciler& mappings() { return *mappings_; }
     FirehoseReconciler& firehose() { return *firehose_; }
     msk_connect::ConnectReconciler& connectors() { return *connectors_; }
@@ -105,6 +107,7 @@ private:
     std::unique_ptr<http::Server> server_;
     std::map<std::string, std::shared_ptr<ClusterReconciler>> reconcilers_; ///< Keyed by ARN.
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;
+    FunctionTrust function_trust_{*this};
     std::unique_ptr<MappingReconciler> mappings_;
     std::unique_ptr<FirehoseReconciler> firehose_;
     std::unique_ptr<msk_connect::ConnectReconciler> connectors_;

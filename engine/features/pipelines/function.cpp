@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/uuid.h"
+#include "io/net/security_groups.h"
 #include "kafka/iam/sigv4.h"
 #include "services/components/child_process.h"
 
@@ -52,8 +53,30 @@ void fail_with_large_response(Invocation& invocation) {
                                 max_payload_bytes));
 }
 
-AwsResult<Invocation> invoke_command(const FunctionTarget& target, const std::string& event,
-                                     const std::stop_token& stop) {
+/// Returns the variables that place a command in the VPC. It gets none if the emulator has no such function.
+AwsResult<std::map<std::string, std::string>>
+deployed_placement(const AwsClient& aws, const FunctionTarget& target, const std::stop_token& stop) {
+    std::map<std::string, std::string> variables;
+    if (!target.uses_deployed_vpc_config) return variables;
+
+    const auto response =
+        aws.send("lambda", {.url = function_request_path(target.arn, "configuration")}, stop);
+    if (!response && (response.error().status == 404 || response.error().status == 501)) return variables;
+    if (!response) return response.error();
+
+    const base::JsonObject function = base::parse_object(response->body).value_or(base::JsonObject());
+    const std::vector<std::string> subnets = base::texts_at(function, "VpcConfig.SubnetIds");
+    const std::vector<std::string> groups = base::texts_at(function, "VpcConfig.SecurityGroupIds");
+    variables[net::subnet_variable] = subnets.empty() ? "" : subnets.front();
+    variables[net::security_groups_variable] = fmt::format("{}", fmt::join(groups, ","));
+    return variables;
+}
+
+AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget& target,
+                                     const std::string& event, const std::stop_token& stop) {
+    const auto placement = deployed_placement(aws, target, stop);
+    if (!placement) return placement.error();
+
     Invocation invocation{.request_id = new_request_id()};
     base::CommandLine command{base::as_helper(base::HelperKind::function, {"/bin/sh", "-c", target.command}),
                               base::current_environment(),
@@ -61,7 +84,8 @@ AwsResult<Invocation> invoke_command(const FunctionTarget& target, const std::st
     // With the user's own AWS settings, the handler would call the real AWS.
     std::erase_if(command.environment,
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });
-    command.environment.insert(target.environment.begin(), target.environment.end());
+    for (const auto& [name, value] : target.environment) command.environment[name] = value;
+    for (const auto& [name, value] : *placement) command.environment[name] = value;
     command.environment["AWS_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_DEFAULT_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_LAMBDA_FUNCTION_NAME"] = function_name(target.arn);
@@ -162,7 +186,7 @@ AwsResult<Invocation> invoke_function(const AwsClient& aws, const FunctionTarget
         return AwsError{413, "RequestEntityTooLargeException",
                         fmt::format("Request must be smaller than {} bytes for the InvokeFunction operation.",
                                     max_payload_bytes)};
-    if (!target.command.empty()) return invoke_command(target, event, stop);
+    if (!target.command.empty()) return invoke_command(aws, target, event, stop);
     if (!target.url.empty()) return invoke_url(target, std::move(event), stop);
     return invoke_in_emulator(aws, target, std::move(event), stop);
 }

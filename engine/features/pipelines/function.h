@@ -17,6 +17,9 @@ struct FunctionTarget {
     base::Duration timeout = std::chrono::minutes(15);
     std::map<std::string, std::string> environment; ///< Further variables for the command.
     std::string blocked; ///< If set, the function must not be invoked. It has the cause and the next step.
+    /// Whether the command gets the subnet and the security groups of the emulator's function of the same
+    /// name.
+    bool uses_deployed_vpc_config = false;
 
     bool is_local() const { return !command.empty() || !url.empty(); }
     bool operator==(const FunctionTarget&) const = default;

@@ -230,15 +230,21 @@ pipelines::FunctionTarget MappingReconciler::function_target(const std::string& 
         target.blocked = fmt::format(
             "The local function {} is not approved. Review it with 'ripariumctl approval list {}'.", name,
             folder.string());
-    if (target.command.empty() || gateway_.endpoint().empty()) return target;
+    if (target.command.empty()) return target;
+
+    target.environment = gateway_.function_trust().environment(std::chrono::seconds(1));
+    target.uses_deployed_vpc_config =
+        !gateway_.store().ec2.upstream_ids.empty() && gateway_.upstream().may_have_resources();
+    if (gateway_.endpoint().empty()) return target;
+
     // A changed target restarts its pipeline, so the session is renewed only once a week.
     constexpr base::TimestampMs week = 7 * 86'400'000LL;
     const base::TimestampMs expiry = started_ + ((gateway_.now() - started_) / week + 2) * week;
     if (own->role_arn.empty())
         target.environment["AWS_SHARED_CREDENTIALS_FILE"] = folder / "credentials";
     else
-        target.environment = session_environment(gateway_, role_session_arn(own->role_arn, name),
-                                                 "ASIALOCALFUNCTION000", expiry);
+        target.environment.merge(session_environment(gateway_, role_session_arn(own->role_arn, name),
+                                                     "ASIALOCALFUNCTION000", expiry));
     target.environment["AWS_ENDPOINT_URL"] = gateway_.endpoint();
     return target;
 }

@@ -88,10 +88,13 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
         role = check_service_role(call, role, "lambda.amazonaws.com",
                                   call.arn("lambda", "function:" + in.function_name));
     const std::string session = role_session_arn(role, in.function_name);
-    return {.arn = session,
-            .expires_in_seconds = session_seconds,
-            .environment = session_environment(call.gateway, session, "ASIA" + random_id(16),
-                                               call.now + session_seconds * 1000)};
+    auto environment = call.gateway.function_trust().environment(base::Duration::zero());
+    environment.merge(session_environment(call.gateway, session, "ASIA" + random_id(16),
+                                          call.now + session_seconds * 1000));
+    // A role that was deleted and created again has the same ARN, but its old sessions have ended.
+    if (const IamIdentity* known = find_in(call.store().iam.roles, role.substr(role.rfind('/') + 1)))
+        environment["RIPARIUM_ROLE_ID"] = known->id;
+    return {.arn = session, .expires_in_seconds = session_seconds, .environment = environment};
 }
 
 std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call, const std::string& uuid,

@@ -36,6 +36,35 @@ DATA_ACTION = re.compile('SendMessage|ReceiveMessage|DeleteMessage|ChangeMessage
 DATA_SAVE_SECONDS = 2
 RENEW_SECONDS = 3600  # A worker is replaced this long before its credentials expire. A function runs for at most 15 minutes.
 
+# Runs before a Python handler is imported. The librdkafka in confluent-kafka's wheels ignores SSL_CERT_FILE.
+CONFLUENT_KAFKA_TRUST = '''
+import importlib.machinery, os, sys
+
+def with_default_ca(client):
+    def __init__(self, *arguments, **options):
+        config = dict(*arguments, **options)
+        has_own_ca = config.get('ssl.ca.pem') or config.get('ssl.ca.location') not in (None, 'probe')
+        if not has_own_ca and 'SSL_CERT_FILE' in os.environ and 'ssl' in str(config.get('security.protocol')).lower():
+            config['ssl.ca.location'] = os.environ['SSL_CERT_FILE']
+        client.__init__(self, config)
+    return type(client.__name__, (client,), {'__init__': __init__})
+
+class ConfluentKafkaLoader(importlib.machinery.ExtensionFileLoader):
+    @classmethod
+    def find_spec(cls, name, path=None, target=None):
+        spec = importlib.machinery.PathFinder.find_spec(name, path) if name == 'confluent_kafka.cimpl' else None
+        if spec:
+            spec.loader = cls(name, spec.origin)
+        return spec
+
+    def exec_module(self, module):
+        super().exec_module(module)
+        for name in {'Producer', 'Consumer', '_AdminClientImpl'} & vars(module).keys():
+            setattr(module, name, with_default_ca(getattr(module, name)))
+
+sys.meta_path.insert(0, ConfluentKafkaLoader)
+'''
+
 write_errors = contextvars.ContextVar('write_errors', default=None)
 
 
@@ -160,10 +189,27 @@ def region_of(config):
     return config['FunctionArn'].split(':')[3]
 
 
+def worker_environment(config, session):
+    """Adds the function's place in the VPC to its session's variables. Without a VpcConfig, it has no subnet and no group."""
+    own = (config.get('Environment') or {}).get('Variables') or {}
+    variables = {name: value for name, value in session['environment'].items() if name.startswith('AWS_') or name not in own}
+
+    vpc = config.get('VpcConfig') or {}
+    variables['RIPARIUM_SUBNET'] = (vpc.get('SubnetIds') or [''])[0]
+    variables['RIPARIUM_SECURITY_GROUPS'] = ','.join(vpc.get('SecurityGroupIds') or [])
+    return variables
+
+
+def without_keys(session):
+    """Returns what is the same in two sessions unless the role or the trusted CAs have changed."""
+    return session['arn'], {name: value for name, value in session['environment'].items() if not name.startswith('AWS_')}
+
+
 def use_execution_roles(gateway, lambda_service):
-    """Starts each worker with the credentials of its function's role."""
+    """Starts each worker with the credentials of its function's role, its security groups and the brokers' CAs."""
     from ministack.core import lambda_runtime
-    lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: gateway.session(config)['environment']
+    lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: worker_environment(config, gateway.session(config))
+    lambda_runtime._PYTHON_WORKER_SCRIPT = CONFLUENT_KAFKA_TRUST + lambda_runtime._PYTHON_WORKER_SCRIPT
     acquire_worker = lambda_service.acquire_worker
 
     def acquire_with_current_role(name, config, *arguments, **options):
@@ -180,13 +226,13 @@ def use_execution_roles(gateway, lambda_service):
 
         def spawn_with_session(worker, *arguments, **options):
             session = gateway.session(worker.config)
-            worker.session = session['arn'], time.time() + session['expiresInSeconds'] - RENEW_SECONDS
+            worker.session = without_keys(session), time.time() + session['expiresInSeconds'] - RENEW_SECONDS
             return spawn(worker, *arguments, **options)
 
         def invoke_with_session(worker, *arguments, **options):
-            # A worker's environment cannot change, and its role may have been created or deleted since it started.
-            arn, renew_at = getattr(worker, 'session', (None, None))
-            if arn and (time.time() > renew_at or arn != gateway.session(worker.config)['arn']):
+            # A worker's environment cannot change, and its role or a cluster's CA may have been replaced since it started.
+            started_with, renew_at = getattr(worker, 'session', (None, None))
+            if started_with and (time.time() > renew_at or started_with != without_keys(gateway.session(worker.config))):
                 worker.kill()
             return invoke(worker, *arguments, **options)
 
