@@ -20,15 +20,22 @@ boost::system::result<BrokerAccess, int> external_access(const Invocation& call,
     if (!impacts.empty()) announce_context(call);
 
     // The session names the step that fails, whereas the client would only retry until its timeout.
-    if (const BlockingSession cluster(call); !cluster) return cluster.exit_code();
+    const BlockingSession cluster(call);
+    if (!cluster) return cluster.exit_code();
     auto context = contexts::ContextStore().with_secrets(selected);
     if (!context) return report_failure(context.error().detail);
-    return BrokerAccess{{}, std::nullopt, std::move(*context)};
+    return BrokerAccess{{}, std::nullopt, std::move(*context), cluster.rows().cluster.cluster_id};
 }
 
 base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& access) {
-    if (access.context) return contexts::client_options(*access.context);
+    if (access.context) {
+        auto options = contexts::client_options(*access.context);
+        if (options) options->connection.cluster_id = access.cluster_id;
+        return options;
+    }
+
     client::ClusterOptions options;
+    options.connection.cluster_id = access.cluster_id;
     options.bootstrap = access.owner ? access.owner->bootstrap : access.bootstrap;
     if (access.owner) options.connection.tls = access.owner->tls;
     options.connection.connect_timeout = std::chrono::seconds(2);
@@ -47,7 +54,7 @@ boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call
     if (!bootstrap) return report_failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
     auto owner = local::load_admin_connection(row.data_dir);
     if (!owner) return report_failure(owner.error().detail);
-    return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt};
+    return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt, row.cluster_id};
 }
 
 boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,

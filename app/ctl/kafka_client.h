@@ -15,6 +15,7 @@ struct BrokerAccess {
     /// The owner's connection to a local cluster that has inter-broker TLS.
     std::optional<local::AdminConnectionConfig> owner;
     std::optional<api::Context> context; ///< Set for an external cluster. It includes the secrets.
+    std::string cluster_id;
 };
 /// These check that the selected cluster responds, and that its context allows `impacts`, which is empty for
 /// reading. On failure, they print the error and return the exit code.

@@ -165,6 +165,7 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
                               fmt::format("the cluster lists more than {} brokers", max_brokers));
     Metadata found;
     found.cluster_id = printable(response.cluster_id.value_or(""));
+    if (options.connection.cluster_id.empty()) options.connection.cluster_id = found.cluster_id;
     found.controller = response.controller_id;
     found.nodes = nodes_of(response);
     nodes.clear();

@@ -20,6 +20,7 @@ namespace client {
 
 struct ClusterOptions {
     std::vector<net::Endpoint> bootstrap;
+    /// If it names no cluster ID, the client keeps to the first one that a broker reports.
     ConnectionOptions connection;
     base::Duration operation_timeout = std::chrono::seconds(30);
     /// If not zero, it limits the retries until the first broker has been reached.

@@ -4,9 +4,11 @@
 #include "io/net/completion_token.h"
 #include "io/net/liveness_clock.h"
 #include "kafka/client/connection_state.h"
+#include "kafka/client/routing.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/limits.h"
 #include "kafka/wire/messages/api_versions.h"
+#include "kafka/wire/messages/metadata.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/write.hpp>
@@ -33,6 +35,32 @@ std::pair<SetupProblem, std::string_view> explain_invalid_length(std::string_vie
     if (start.starts_with("\x15\x03") || start.starts_with("\x16\x03"))
         return {SetupProblem::speaks_tls, "it uses TLS; set security.protocol to SSL or SASL_SSL"};
     return {SetupProblem::foreign_protocol, "the response length is invalid; is this a Kafka listener?"};
+}
+
+Awaitable<base::Result<>> verify_cluster_id(Connection::State& connection) {
+    const auto version = connection.version_for(wire::MetadataRequest::api);
+    if (!version) co_return version.error();
+
+    wire::MetadataRequest request;
+    request.topics.emplace();
+    request.allow_auto_topic_creation = false;
+    wire::MetadataResponse response;
+    const auto done =
+        co_await connection.exchange(request, response, *version, connection.options.connect_timeout);
+    if (!done) co_return done;
+
+    const std::string reported = printable(response.cluster_id.value_or(""));
+    if (reported == printable(connection.options.cluster_id)) co_return done;
+
+    const base::Error error(
+        kafka::ErrorCode::inconsistent_cluster_id,
+        fmt::format(
+            "{} leads to a different cluster: its ID is {:.100}, not {:.100} (INCONSISTENT_CLUSTER_ID). "
+            "Check which program listens there, and the brokers' advertised.listeners.",
+            connection.endpoint.text(), reported.empty() ? "unknown" : reported,
+            printable(connection.options.cluster_id)));
+    connection.fail(error);
+    co_return error;
 }
 
 } // namespace
@@ -387,6 +415,7 @@ Awaitable<base::Result<>> Connection::negotiate() {
     const auto state = state_;
     auto done = co_await state->fetch_api_versions();
     if (done) done = co_await state->log_in(state->options.connect_timeout);
+    if (done && !state->options.cluster_id.empty()) done = co_await verify_cluster_id(*state);
     if (done) state->enter_stage(SetupStage::ready);
     co_return done;
 }

@@ -59,6 +59,8 @@ struct ConnectionOptions {
     std::shared_ptr<LoginProvider> login_provider;
     /// A SOCKS5 proxy without authentication. It also resolves the broker's name.
     std::optional<net::Endpoint> socks_proxy;
+    /// If set, negotiate() refuses a broker that does not report this cluster ID (decision 0145).
+    std::string cluster_id;
 
     ConnectionOptions() = default;
 };
@@ -81,8 +83,8 @@ public:
     Connection& operator=(const Connection&) = delete;
 
     /// Fetches the peer's API versions (with the fallback of KIP-35 and KIP-511), then authenticates, which
-    /// can fail with SASL_AUTHENTICATION_FAILED or UNSUPPORTED_SASL_MECHANISM. The connection must outlive
-    /// the call.
+    /// can fail with SASL_AUTHENTICATION_FAILED or UNSUPPORTED_SASL_MECHANISM. A broker of another cluster
+    /// fails with INCONSISTENT_CLUSTER_ID, and is disconnected. The connection must outlive the call.
     Awaitable<base::Result<>> negotiate();
     /// How far establish() and negotiate() have got. See connection_setup.h.
     const ConnectionSetup& setup() const;

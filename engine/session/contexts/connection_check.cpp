@@ -275,6 +275,8 @@ private:
     }
 
     std::string advertised_fix(const Attempt& failed, bool all) const {
+        if (failed.error->code == kafka::ErrorCode::inconsistent_cluster_id)
+            return "Advertise addresses that lead to this cluster from this machine.";
         if (failed.setup.stage > SetupStage::proxy)
             return diagnose(failed, settings_, ServerKind::unknown).fix;
         if (!all)
@@ -298,6 +300,7 @@ private:
         client::ConnectionOptions anonymous = options_;
         anonymous.login = nullptr;
         anonymous.login_provider = nullptr;
+        if (settings_.mechanism.empty()) anonymous.cluster_id = metadata.cluster_id.value_or("");
         const auto attempts =
             probe_.connect(addresses, anonymous, connect_step_timeout, Probe::Until::all_ended);
         std::vector<std::string> problems;

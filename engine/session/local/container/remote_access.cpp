@@ -173,7 +173,10 @@ base::Result<> Attachment::forward_addresses() {
     for (const net::Endpoint& endpoint : endpoints)
         if (forwarded_.insert(endpoint).second)
             if (const auto opened = tunnel_.forward(endpoint, endpoint.text()); !opened)
-                base::log::warn("cluster", "{}", opened.error().detail);
+                base::log::warn("cluster",
+                                "{} Clients of that address may reach another program. Stop that program, "
+                                "and attach again.",
+                                opened.error().detail);
     return {};
 }
 

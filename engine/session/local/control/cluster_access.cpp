@@ -16,12 +16,16 @@
 namespace local {
 namespace {
 
-base::Result<> check_context_cluster_id(const api::Context& context, client::ClusterOptions options) {
+base::Result<std::string> checked_context_cluster_id(const api::Context& context,
+                                                     client::ClusterOptions options) {
     options.operation_timeout = std::chrono::seconds(10);
     client::WaitingClient cluster(std::move(options));
     const auto metadata = cluster.wait(cluster->metadata(std::vector<std::string>()));
     if (!metadata) return metadata.error();
-    return contexts::check_cluster_id(context, metadata->cluster_id);
+
+    if (const auto same = contexts::check_cluster_id(context, metadata->cluster_id); !same)
+        return same.error();
+    return metadata->cluster_id;
 }
 
 base::Error read_only_context_error(const std::string& name) {
@@ -37,7 +41,10 @@ base::Result<client::ClusterOptions> options_of_saved_context(const std::string&
     if (mode == AccessMode::write && context->read_only) return read_only_context_error(name);
     auto options = contexts::client_options(*context);
     if (!options) return options;
-    if (const auto same = check_context_cluster_id(*context, *options); !same) return same.error();
+
+    const auto cluster_id = checked_context_cluster_id(*context, *options);
+    if (!cluster_id) return cluster_id.error();
+    options->connection.cluster_id = *cluster_id;
     return options;
 }
 
@@ -51,16 +58,18 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
     ::close(*socket);
     const auto owner = load_admin_connection(data_dir);
     if (!owner) return owner.error();
+    storage::PosixDisk disk;
+    const auto list = load_node_list(disk, data_dir);
+    if (!list) return list.error();
+
     client::ClusterOptions options;
     options.bootstrap_timeout = std::chrono::seconds(5);
+    options.connection.cluster_id = list->cluster_id;
     if (*owner) {
         options.bootstrap = (*owner)->bootstrap;
         options.connection.tls = (*owner)->tls;
         return options;
     }
-    storage::PosixDisk disk;
-    const auto list = load_node_list(disk, data_dir);
-    if (!list) return list.error();
     for (const NodeList::Node& node : list->nodes)
         if (node.ref.kind == api::NodeKind::broker) options.bootstrap.push_back(node.endpoint);
     return options;

@@ -5,6 +5,14 @@
 
 namespace local {
 
+client::ConnectionOptions trusted_connection_options(ClusterContext& cluster) {
+    client::ConnectionOptions options;
+    options.observed_links = cluster.fleet->shared_links();
+    options.tls = cluster.plan.brokers.front().in_cluster_tls;
+    options.cluster_id = cluster.row.cluster_id;
+    return options;
+}
+
 void LocalAdminService::start() {
     connect();
     elect_preferred_leaders();
@@ -37,8 +45,7 @@ client::ClusterOptions LocalAdminService::client_options() const {
     for (const node::Config& broker : cluster_.active_broker_configs())
         for (const node::Listener& listener : broker.listeners)
             if (listener.name == listener_) options.bootstrap.push_back(listener.endpoint);
-    options.connection.observed_links = cluster_.fleet->shared_links();
-    options.connection.tls = cluster_.plan.brokers.front().in_cluster_tls;
+    options.connection = trusted_connection_options(cluster_);
     return options;
 }
 

@@ -8,6 +8,9 @@
 
 namespace local {
 
+/// The options of a connection that the brokers trust like a node. REQUIRES: the cluster has its fleet.
+client::ConnectionOptions trusted_connection_options(ClusterContext& cluster);
+
 class LocalAdminService final : public ClusterService {
 public:
     LocalAdminService(ClusterContext& cluster, admin::AdminService& admin)

@@ -59,6 +59,8 @@ NodeList read(const json::value& from) {
     }
     for (const auto& [key, value] : from.at("settings").as_object())
         list.settings[std::string(key)] = json::value_to<std::string>(value);
+    if (const json::value* id = from.as_object().if_contains("cluster_id"))
+        list.cluster_id = json::value_to<std::string>(*id);
     list.layout = read_layout(from, "layout");
     list.document = read_layout(from, "document");
     if (const json::value* file = from.as_object().if_contains("document_file"))
@@ -76,6 +78,7 @@ NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan) {
     for (const auto& config : plan.controllers)
         list.nodes.push_back(node_of(api::NodeKind::controller, config));
     if (!plan.brokers.empty()) list.settings = plan.brokers.front().settings;
+    if (!plan.brokers.empty()) list.cluster_id = plan.brokers.front().cluster_id.text();
     return list;
 }
 
@@ -100,6 +103,7 @@ Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_d
                       {"cluster", list.cluster},
                       {"nodes", std::move(nodes)},
                       {"settings", std::move(settings)}};
+    root["cluster_id"] = list.cluster_id;
     if (list.layout) root["layout"] = json::parse(print_document(*list.layout));
     if (list.document) root["document"] = json::parse(print_document(*list.document));
     if (!list.document_file.empty()) root["document_file"] = list.document_file;

@@ -18,6 +18,7 @@ struct NodeList {
         net::Endpoint endpoint;
     };
     std::string cluster;
+    std::string cluster_id;
     std::vector<Node> nodes;                                  ///< brokers, then controllers
     std::map<std::string, std::string, std::less<>> settings; ///< The static configuration of all nodes.
     std::optional<api::ClusterLayout> layout;                 ///< Unset in a file from an older version.
