@@ -37,6 +37,8 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
     client::ClusterOptions options;
     options.connection.cluster_id = access.cluster_id;
     options.bootstrap = access.owner ? access.owner->bootstrap : access.bootstrap;
+    options.current_brokers =
+        std::bind_front(local::load_broker_endpoints, access.data_dir, access.owner.has_value());
     if (access.owner) options.connection.tls = access.owner->tls;
     options.connection.connect_timeout = std::chrono::seconds(2);
     return options;
@@ -54,7 +56,7 @@ boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call
     if (!bootstrap) return report_failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
     auto owner = local::load_admin_connection(row.data_dir);
     if (!owner) return report_failure(owner.error().detail);
-    return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt, row.cluster_id};
+    return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt, row.cluster_id, row.data_dir};
 }
 
 boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,

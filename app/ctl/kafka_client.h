@@ -16,6 +16,7 @@ struct BrokerAccess {
     std::optional<local::AdminConnectionConfig> owner;
     std::optional<api::Context> context; ///< Set for an external cluster. It includes the secrets.
     std::string cluster_id;
+    std::filesystem::path data_dir{}; ///< Set for a local cluster.
 };
 /// These check that the selected cluster responds, and that its context allows `impacts`, which is empty for
 /// reading. On failure, they print the error and return the exit code.

@@ -12,6 +12,7 @@
 #include "base/uuid.h"
 #include "kafka/records/batch.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <vector>
@@ -20,6 +21,9 @@ namespace client {
 
 struct ClusterOptions {
     std::vector<net::Endpoint> bootstrap;
+    /// Optional. Returns more bootstrap servers whenever the client has no connection, because all brokers
+    /// that it knows may have been replaced. It runs on the client's thread, and never after close().
+    std::function<std::vector<net::Endpoint>()> current_brokers;
     /// If it names no cluster ID, the client keeps to the first one that a broker reports.
     ConnectionOptions connection;
     base::Duration operation_timeout = std::chrono::seconds(30);

@@ -86,6 +86,8 @@ std::vector<net::Endpoint> candidates_of(const ClusterClient::State& state) {
     for (const auto& [id, node] : state.nodes)
         if (candidates.size() < max_advertised_candidates) add(node.endpoint);
     for (const net::Endpoint& server : state.options.bootstrap) add(server);
+    if (state.options.current_brokers && !state.closed)
+        for (const net::Endpoint& broker : state.options.current_brokers()) add(broker);
     return candidates;
 }
 

@@ -65,13 +65,9 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
     client::ClusterOptions options;
     options.bootstrap_timeout = std::chrono::seconds(5);
     options.connection.cluster_id = list->cluster_id;
-    if (*owner) {
-        options.bootstrap = (*owner)->bootstrap;
-        options.connection.tls = (*owner)->tls;
-        return options;
-    }
-    for (const NodeList::Node& node : list->nodes)
-        if (node.ref.kind == api::NodeKind::broker) options.bootstrap.push_back(node.endpoint);
+    if (*owner) options.connection.tls = (*owner)->tls;
+    options.current_brokers = std::bind_front(load_broker_endpoints, data_dir, owner->has_value());
+    options.bootstrap = options.current_brokers();
     return options;
 }
 

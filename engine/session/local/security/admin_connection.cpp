@@ -6,6 +6,30 @@
 #include "session/local/topology/node_list.h"
 
 namespace local {
+namespace {
+
+/// REQUIRES: `list` has a layout.
+std::vector<net::Endpoint> listener_endpoints(const NodeList& list, std::string_view listener_name) {
+    std::vector<net::Endpoint> endpoints;
+    for (const NodeList::Node& node : list.nodes) {
+        if (node.ref.kind != api::NodeKind::broker) continue;
+        node::Config broker;
+        broker.endpoint = node.endpoint;
+        configure_listeners(broker, *list.layout);
+        for (const node::Listener& listener : broker.listeners)
+            if (listener.name == listener_name) endpoints.push_back(listener.endpoint);
+    }
+    return endpoints;
+}
+
+} // namespace
+
+std::vector<net::Endpoint> load_broker_endpoints(const std::filesystem::path& data_dir, bool uses_tls) {
+    storage::PosixDisk disk;
+    const auto list = load_node_list(disk, data_dir);
+    if (!list || !list->layout) return {};
+    return listener_endpoints(*list, uses_tls ? node::nodes_listener : node::plaintext_listener);
+}
 
 LibrdkafkaSettings settings_for_tls(const std::filesystem::path& authority,
                                     const std::filesystem::path& certificates,
@@ -23,14 +47,7 @@ load_admin_connection(const std::filesystem::path& data_dir) {
     if (!list) return list.error();
     if (!list->layout || !is_in_cluster_tls(*list->layout)) return std::nullopt;
     AdminConnectionConfig config;
-    for (const NodeList::Node& node : list->nodes) {
-        if (node.ref.kind != api::NodeKind::broker) continue;
-        node::Config broker;
-        broker.endpoint = node.endpoint;
-        configure_listeners(broker, *list->layout);
-        for (const node::Listener& listener : broker.listeners)
-            if (listener.name == node::nodes_listener) config.bootstrap.push_back(listener.endpoint);
-    }
+    config.bootstrap = listener_endpoints(*list, node::nodes_listener);
     const base::SystemClock clock;
     Secrets secrets(data_dir, clock);
     const auto own = check_not_attached(data_dir)

@@ -26,4 +26,8 @@ struct AdminConnectionConfig {
 base::Result<std::optional<AdminConnectionConfig>>
 load_admin_connection(const std::filesystem::path& data_dir);
 
+/// Returns the addresses of the brokers that the folder lists now, or none if it cannot be read. They are
+/// those of the inter-broker listener if `uses_tls`, and otherwise those of the plaintext listener.
+std::vector<net::Endpoint> load_broker_endpoints(const std::filesystem::path& data_dir, bool uses_tls);
+
 } // namespace local

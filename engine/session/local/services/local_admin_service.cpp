@@ -37,14 +37,23 @@ void LocalAdminService::on_brokers_changed() {
 
 void LocalAdminService::connect() {
     listener_ = cluster_.active_config(cluster_.plan.brokers.front()).in_cluster_listener;
-    admin_.connect(client_options());
+
+    client::ClusterOptions options = client_options();
+    options.current_brokers = [this] { return broker_endpoints(); };
+    admin_.connect(std::move(options));
+}
+
+std::vector<net::Endpoint> LocalAdminService::broker_endpoints() const {
+    std::vector<net::Endpoint> endpoints;
+    for (const node::Config& broker : cluster_.active_broker_configs())
+        for (const node::Listener& listener : broker.listeners)
+            if (listener.name == listener_) endpoints.push_back(listener.endpoint);
+    return endpoints;
 }
 
 client::ClusterOptions LocalAdminService::client_options() const {
     client::ClusterOptions options;
-    for (const node::Config& broker : cluster_.active_broker_configs())
-        for (const node::Listener& listener : broker.listeners)
-            if (listener.name == listener_) options.bootstrap.push_back(listener.endpoint);
+    options.bootstrap = broker_endpoints();
     options.connection = trusted_connection_options(cluster_);
     return options;
 }

@@ -28,6 +28,7 @@ public:
 
 private:
     void connect();
+    std::vector<net::Endpoint> broker_endpoints() const;
     void elect_preferred_leaders();
     void unregister_removed_brokers();
     void detect_hanging_transactions();
