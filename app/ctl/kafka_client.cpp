@@ -27,6 +27,8 @@ boost::system::result<BrokerAccess, int> external_access(const Invocation& call,
     return BrokerAccess{{}, std::nullopt, std::move(*context), cluster.rows().cluster.cluster_id};
 }
 
+} // namespace
+
 base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& access) {
     if (access.context) {
         auto options = contexts::client_options(*access.context);
@@ -43,8 +45,6 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
     options.connection.connect_timeout = std::chrono::seconds(2);
     return options;
 }
-
-} // namespace
 
 boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts) {
     if (const auto selection = select_cluster(call); selection && selection->context)

@@ -18,6 +18,9 @@ struct BrokerAccess {
     std::string cluster_id;
     std::filesystem::path data_dir{}; ///< Set for a local cluster.
 };
+
+base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& access);
+
 /// These check that the selected cluster responds, and that its context allows `impacts`, which is empty for
 /// reading. On failure, they print the error and return the exit code.
 boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts);

@@ -55,14 +55,15 @@ struct GeneratorStats {
         }
         return sum;
     }
-    bool has_rejected_login() const {
+    const api::LoadGeneratorError* find_error(std::string_view suffix) const {
         for (const auto& [id, row] : rows)
             for (const api::LoadGeneratorError& error : row.errors)
-                if (error.what.ends_with("Authentication failure")) return true;
-        return false;
+                if (error.what.ends_with(suffix)) return &error;
+        return nullptr;
     }
     /// Returns the newest client error that has not been reported yet.
     std::string new_error() {
+        if (find_error(workload::wrong_cluster_error_name)) return {}; // It is reported once, at the end.
         for (const auto& [id, row] : rows) {
             if (row.errors.empty() || row.errors.front().last_ms <= last_error_ms_) continue;
             last_error_ms_ = row.errors.front().last_ms;
@@ -138,15 +139,39 @@ bool wait_for_termination_signal(int signals) {
     return ::read(signals, &info, sizeof info) > 0;
 }
 
-base::Result<contexts::LibrdkafkaConnection> generator_connection(const BrokerAccess& access) {
-    if (access.context) return contexts::librdkafka_settings(*access.context);
-    contexts::LibrdkafkaConnection connection;
-    // Without a plaintext listener, the generators connect with the owner's certificate.
-    if (access.owner) connection.security = access.owner->settings;
-    for (const net::Endpoint& server :
-         connection.security.empty() ? access.bootstrap : access.owner->bootstrap)
-        connection.bootstrap_servers += (connection.bootstrap_servers.empty() ? "" : ",") + server.text();
-    return connection;
+/// Lists the brokers that a local cluster had at first, and those that it has now.
+void update_local_bootstrap(const BrokerAccess& access, workload::TargetCluster& target) {
+    const bool uses_tls = !target.security.empty();
+    std::vector<net::Endpoint> servers = uses_tls ? access.owner->bootstrap : access.bootstrap;
+    for (const net::Endpoint& broker : local::load_broker_endpoints(access.data_dir, uses_tls))
+        if (std::ranges::count(servers, broker) == 0) servers.push_back(broker);
+
+    target.bootstrap.clear();
+    for (const net::Endpoint& server : servers)
+        target.bootstrap += (target.bootstrap.empty() ? "" : ",") + server.text();
+}
+
+base::Result<workload::TargetCluster> generator_target(const BrokerAccess& access) {
+    auto options = client_options_of(access);
+    if (!options) return options.error();
+
+    workload::TargetCluster target;
+    if (access.context) {
+        const auto settings = contexts::librdkafka_settings(*access.context);
+        if (!settings) return settings.error();
+        target.bootstrap = settings->bootstrap_servers;
+        target.security = settings->security;
+    } else {
+        // Without a plaintext listener, the generators connect with the owner's certificate.
+        if (access.owner) target.security = access.owner->settings;
+        if (target.security.empty()) options->connection.tls = nullptr;
+        update_local_bootstrap(access, target);
+    }
+
+    // The check must not time out on a slow link before librdkafka does (api.version.request.timeout.ms).
+    options->connection.connect_timeout = std::chrono::seconds(10);
+    target.verification = std::make_shared<client::ConnectionOptions>(options->connection);
+    return target;
 }
 
 int workload(const Invocation& call) {
@@ -160,9 +185,8 @@ int workload(const Invocation& call) {
     for (const api::StartLoadGenerators& plan : *plans) impacts.push_back(plan.impact());
     const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
-    const auto connection = generator_connection(*access);
-    if (!connection) return report_failure(connection.error().detail);
-    const std::string& bootstrap = connection->bootstrap_servers;
+    auto target = generator_target(*access);
+    if (!target) return report_failure(target.error().detail);
     std::optional<api::SchemaResponse> schema;
     if (const auto subject = call.value("--value-subject")) {
         auto found = BlockingSession(call).request<api::SchemaResponse>(api::GetSchema{.subject = *subject});
@@ -179,10 +203,9 @@ int workload(const Invocation& call) {
     api::Feed feed;
     GeneratorStats stats;
     workload::LoadGenerators load_generators(feed, [](const api::EventBody&) {}, 0);
-    load_generators.set_security(connection->security);
+    load_generators.set_target(*target);
     for (const api::StartLoadGenerators& plan : *plans)
-        if (const auto started = load_generators.start(plan, bootstrap, schema ? &*schema : nullptr);
-            !started)
+        if (const auto started = load_generators.start(plan, schema ? &*schema : nullptr); !started)
             return usage_error(started.error().detail);
     stats.take(feed);
     const Instant end = std::chrono::steady_clock::now() + std::chrono::milliseconds(std::llround(*lasts));
@@ -196,10 +219,17 @@ int workload(const Invocation& call) {
         report_new_error();
         return call.wants_json() ? print_json(per_second_json(stats)) : print(per_second_text(stats));
     };
-    while (!wait_for_termination_signal(signals) && !stats.has_ended())
+    while (!wait_for_termination_signal(signals) && !stats.has_ended()) {
         if (report() != 0 || (*lasts > 0 && std::chrono::steady_clock::now() >= end)) break;
-    for (const auto& [id, row] : stats.rows)
-        (void)load_generators.apply_control({id, api::LoadGeneratorAction::stop}, bootstrap);
+        if (stats.find_error(workload::wrong_cluster_error_name)) {
+            load_generators.kill_all();
+            break;
+        }
+        if (!access->context) update_local_bootstrap(*access, *target);
+        load_generators.set_target(*target);
+    }
+
+    load_generators.stop_all();
     while (!stats.has_ended()) {
         if (wait_for_termination_signal(signals) ||
             base::has_shutdown_reached(base::ShutdownStage::kill_clients))
@@ -207,9 +237,11 @@ int workload(const Invocation& call) {
         stats.take(feed);
     }
     const int print_code = call.wants_json() ? report() : print(total_text(stats));
+    if (const auto* error = stats.find_error(workload::wrong_cluster_error_name))
+        return report_failure(error->detail);
     const GeneratorTotals written = stats.sum(true);
     // Our own client has already logged in with these settings, so they are not the cause.
-    if (written.done == 0 && stats.has_rejected_login())
+    if (written.done == 0 && stats.find_error("Authentication failure"))
         return report_failure(
             "The brokers rejected the login of librdkafka, which generates the load. Before version 2.6.1, "
             "it cannot log in to Kafka 4 with SCRAM. Use PLAIN or mutual TLS, or update librdkafka.");

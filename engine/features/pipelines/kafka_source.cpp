@@ -242,6 +242,7 @@ public:
     }
 
     std::optional<SourceProblem> problem() const override {
+        if (const auto error = consumer_.wrong_cluster_error()) return lookup_problem(*error);
         if (problem_) return problem_;
 
         for (const auto& [id, partition] : partitions_) {
@@ -267,7 +268,12 @@ private:
             if (!topic_ids_) topic_ids_ = **found;
             topic_deleted_ = *topic_ids_ != **found;
         } else if (topic_ids_) {
-            topic_deleted_ = found->error().code == kafka::ErrorCode::unknown_topic_or_partition;
+            // A self-managed source names only addresses, so it starts again with the cluster that has them
+            // now.
+            const kafka::ErrorCode code = found->error().code;
+            topic_deleted_ =
+                code == kafka::ErrorCode::unknown_topic_or_partition ||
+                (code == kafka::ErrorCode::inconsistent_cluster_id && options_.connection.cluster_id.empty());
         } else {
             problem_ = lookup_problem(found->error());
         }
@@ -594,6 +600,9 @@ private:
 } // namespace
 
 base::Result<std::unique_ptr<KafkaSource>> KafkaSource::open(SourceOptions options) {
+    if (const auto added = add_cluster_id_check(options.connection, options.client_id); !added)
+        return added.error();
+
     auto source = std::make_unique<GroupSource>(std::move(options));
     if (const auto subscribed = source->subscribe(); !subscribed) return subscribed.error();
     return std::unique_ptr<KafkaSource>(std::move(source));

@@ -35,6 +35,7 @@ base::Result<client::ClusterOptions> lookup_options(const SourceConnection& conn
     if (!options) return options;
     if (connection.iam_token)
         options->connection.login_provider = std::make_shared<SourceTokenProvider>(connection.iam_token);
+    options->connection.cluster_id = connection.cluster_id;
     options->connection.client_id = client_id;
     options->connection.requires_own_server = connection.requires_own_server;
     options->connection.is_admitted = connection.is_admitted;
@@ -189,6 +190,16 @@ TopicLookup::PendingCheck TopicLookup::start_check(const std::string& topic,
 
 void TopicLookup::wait_until(const std::function<bool()>& is_done, base::Duration timeout) {
     state_->wait_until(is_done, timeout);
+}
+
+base::Result<> add_cluster_id_check(SourceConnection& connection, const std::string& client_id) {
+    if (connection.cluster_id.empty()) return {};
+    const auto options = lookup_options(connection, client_id);
+    if (!options) return options.error();
+
+    const auto verification = std::make_shared<const client::ConnectionOptions>(options->connection);
+    connection.verification = [verification] { return verification; };
+    return {};
 }
 
 SourceProblem lookup_problem(const base::Error& error) {

@@ -49,6 +49,9 @@ private:
     std::unique_ptr<State> state_;
 };
 
+/// Makes librdkafka's connections check `connection.cluster_id`, if it is set.
+base::Result<> add_cluster_id_check(SourceConnection& connection, const std::string& client_id);
+
 SourceProblem lookup_problem(const base::Error& error);
 
 } // namespace pipelines

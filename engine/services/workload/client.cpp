@@ -6,12 +6,14 @@ namespace workload {
 
 std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kafka_type_t type,
                                          Settings settings, KafkaHandle::Callbacks callbacks) {
+    const TargetCluster target = context.target->get();
     Connection connection;
-    connection.bootstrap_servers = context.bootstrap;
+    connection.bootstrap_servers = target.bootstrap;
+    connection.verification = [shared = context.target] { return shared->get().verification; };
     connection.acts_as_owner = true;
     connection.properties = {{"client.id", context.report.row.name},
                              {"allow.auto.create.topics", type == RD_KAFKA_PRODUCER ? "true" : "false"}};
-    for (const auto& [name, value] : context.security) connection.properties[name] = value;
+    for (const auto& [name, value] : target.security) connection.properties[name] = value;
     callbacks.on_error = [&report = context.report](rd_kafka_resp_err_t error, std::string_view reason) {
         report.add_error(rd_kafka_err2str(error), std::string(reason));
     };
@@ -20,6 +22,12 @@ std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kaf
     if (opened) return client;
     context.report.add_error(opened.error().detail);
     return nullptr;
+}
+
+void follow_target(const GeneratorContext& context, KafkaHandle& client) {
+    client.update_bootstrap_servers(context.target->get().bootstrap);
+    if (const auto error = client.wrong_cluster_error())
+        context.report.add_error(wrong_cluster_error_name, error->detail);
 }
 
 bool report_fatal_error(rd_kafka_t* client, Report& report) {

@@ -4,6 +4,7 @@
 #include "services/workload/kafka_handle.h"
 #include "services/workload/report.h"
 #include "services/workload/run_control.h"
+#include "services/workload/target_cluster.h"
 
 #include <memory>
 #include <string>
@@ -19,14 +20,15 @@ struct GeneratorContext {
     RunControl& control;
     Report& report;
     Audit& audit;
-    std::string bootstrap;
-    std::vector<std::pair<std::string, std::string>> security; ///< librdkafka properties.
+    std::shared_ptr<const SharedTargetCluster> target;
 };
 
 using Settings = std::map<std::string, std::string>;
 /// Creates a client whose asynchronous errors go to the report. Reports a failure and returns null.
 std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kafka_type_t type,
                                          Settings settings, KafkaHandle::Callbacks callbacks);
+/// Tells the client of added brokers, and reports addresses that lead to another cluster. Call it regularly.
+void follow_target(const GeneratorContext& context, KafkaHandle& client);
 /// Returns false if the client has no fatal error.
 bool report_fatal_error(rd_kafka_t* client, Report& report);
 

@@ -1,6 +1,8 @@
 #pragma once
 // How a librdkafka client reaches a cluster, and its positions there. Plain values; any thread.
 
+#include "kafka/client/socket_verifier.h"
+
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -18,10 +20,14 @@ struct Connection {
     /// If false, brokers never take the client for the owner. Another principal may have chosen its topics.
     bool acts_as_owner = false;
     bool is_admitted = false; ///< See net::mark_as_admitted().
+    std::string cluster_id{}; ///< Empty if the user has named only the bootstrap servers.
+    /// If set, each connection is used only after its cluster ID was checked with these options.
+    client::SocketVerifier::OptionsSource verification{};
 
     bool operator==(const Connection& other) const {
         return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
-               principal == other.principal && is_admitted == other.is_admitted;
+               principal == other.principal && is_admitted == other.is_admitted &&
+               cluster_id == other.cluster_id;
     }
 };
 

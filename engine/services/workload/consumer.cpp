@@ -46,7 +46,10 @@ void Consumer::run() {
         set_paused(control_.desired_state() == DesiredState::pause);
         if (const KafkaPtr<rd_kafka_message_t> message{rd_kafka_consumer_poll(client_->get(), 50)})
             handle_message(*message);
-        if (report_.is_due()) publish_progress();
+        if (report_.is_due()) {
+            follow_target(context_, *client_);
+            publish_progress();
+        }
         if (!report_fatal_error(client_->get(), report_)) continue;
         queues_.clear();
         client_.reset();

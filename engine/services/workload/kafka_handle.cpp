@@ -25,9 +25,8 @@ int open_admitted_socket(int domain, int type, int protocol, void* opaque) {
 }
 
 /// Returns 0 or an errno. It blocks only the thread that librdkafka has for this broker.
-int connect_to_own_server(int socket, const sockaddr* address, int size, const char*, void*) {
+int await_own_server(int socket) {
     constexpr int timeout_ms = 500;
-    if (::connect(socket, address, static_cast<socklen_t>(size)) != 0 && errno != EINPROGRESS) return errno;
     if (pollfd connected{socket, POLLOUT, 0}; ::poll(&connected, 1, timeout_ms) != 1) return ETIMEDOUT;
     return net::reaches_own_server(socket) ? 0 : ECONNREFUSED;
 }
@@ -51,7 +50,7 @@ Offsets offsets_of(const rd_kafka_topic_partition_list_t& list) {
 }
 
 KafkaHandle::KafkaHandle(Connection connection, Callbacks callbacks)
-    : state_(new State{std::move(connection), std::move(callbacks), nullptr}) {}
+    : state_(new State{std::move(connection), std::move(callbacks), std::nullopt, nullptr}) {}
 
 KafkaHandle::~KafkaHandle() {
     if (!get()) return;
@@ -74,11 +73,7 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(base::ErrorCategory::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
-    if (!state_->connection.acts_as_owner)
-        rd_kafka_conf_set_socket_cb(conf.get(), state_->connection.is_admitted ? open_admitted_socket
-                                                                               : open_proxy_socket);
-    if (state_->connection.requires_own_server)
-        rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
+    install_socket_callbacks(conf.get());
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get())
         return base::Error(base::ErrorCategory::invalid_config,
@@ -98,6 +93,39 @@ base::Result<> KafkaHandle::subscribe(const std::vector<std::string>& topics) {
         return base::Error(base::ErrorCategory::invalid_config,
                            std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
     return {};
+}
+
+void KafkaHandle::update_bootstrap_servers(const std::string& servers) {
+    if (servers.empty() || servers == state_->connection.bootstrap_servers) return;
+    state_->connection.bootstrap_servers = servers;
+    rd_kafka_brokers_add(get(), servers.c_str());
+}
+
+std::optional<base::Error> KafkaHandle::wrong_cluster_error() const {
+    return state_->verifier ? state_->verifier->recent_refusal() : std::nullopt;
+}
+
+void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
+    if (state_->connection.verification) state_->verifier.emplace(state_->connection.verification);
+    if (!state_->connection.acts_as_owner)
+        rd_kafka_conf_set_socket_cb(conf, state_->connection.is_admitted ? open_admitted_socket
+                                                                         : open_proxy_socket);
+
+    const auto connect = [](int socket, const sockaddr* address, int size, const char* broker,
+                            void* opaque) -> int {
+        State& state = *static_cast<State*>(opaque);
+        if (::connect(socket, address, static_cast<socklen_t>(size)) != 0 && errno != EINPROGRESS)
+            return errno;
+        if (state.connection.requires_own_server)
+            if (const int error = await_own_server(socket)) return error;
+        return !state.verifier || state.verifier->hold(socket, broker) ? 0 : ECONNABORTED;
+    };
+    rd_kafka_conf_set_connect_cb(conf, connect);
+
+    rd_kafka_conf_set_closesocket_cb(conf, [](int socket, void* opaque) {
+        if (auto& verifier = static_cast<State*>(opaque)->verifier) verifier->forget(socket);
+        return ::close(socket);
+    });
 }
 
 void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type) {

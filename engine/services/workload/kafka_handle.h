@@ -55,13 +55,19 @@ public:
     rd_kafka_t* get() const { return state_->client.get(); }
     /// REQUIRES: it is open, and a consumer.
     base::Result<> subscribe(const std::vector<std::string>& topics);
+    /// Adds the bootstrap servers that are new. REQUIRES: it is open.
+    void update_bootstrap_servers(const std::string& servers);
+    /// Set while connections are refused, because they lead to another cluster. The client keeps retrying.
+    std::optional<base::Error> wrong_cluster_error() const;
 
 private:
+    void install_socket_callbacks(rd_kafka_conf_t* conf);
     void install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type);
 
     struct State {
         Connection connection;
         Callbacks callbacks;
+        std::optional<client::SocketVerifier> verifier;
         KafkaPtr<rd_kafka_t> client; // Declared last, because its threads use the other members.
     };
     std::unique_ptr<State> state_;

@@ -99,7 +99,7 @@ std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered
         if (std::string name = fmt::format("{}-{}", wanted, number); !taken(name)) return name;
 }
 
-base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command, const std::string& bootstrap,
+base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command,
                                      const api::SchemaResponse* value_schema) {
     const std::string error = std::visit([](const auto& plan) { return validate_plan(plan); }, command.plan);
     if (!error.empty()) return invalid_generator_error(error);
@@ -117,12 +117,12 @@ base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command, co
         encoder = std::make_shared<const serde::Encoder>(std::move(*created));
     }
     for (std::int32_t i = 0; i < command.count; ++i)
-        launch(++last_id_, unique_name(command.name, command.count > 1), command.plan, bootstrap, encoder);
+        launch(++last_id_, unique_name(command.name, command.count > 1), command.plan, encoder);
     return {};
 }
 
 void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan,
-                            const std::string& bootstrap, std::shared_ptr<const serde::Encoder> encoder) {
+                            std::shared_ptr<const serde::Encoder> encoder) {
     api::LoadGeneratorRow row;
     row.id = id;
     row.name = std::move(name);
@@ -139,9 +139,9 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     feed_.put(row);
     LoadGenerator& one = *generator;
     one.encoder = std::move(encoder);
-    one.thread = std::thread([this, &one, bootstrap, security = security_] {
+    one.thread = std::thread([this, &one] {
         base::set_niceness(niceness_);
-        const GeneratorContext context{one.control, one.report, audit_, bootstrap, security};
+        const GeneratorContext context{one.control, one.report, audit_, target_};
         if (const auto* producer = std::get_if<api::ProducerPlan>(&one.row.plan))
             Producer(*producer, context, one.encoder.get()).run();
         else
@@ -149,8 +149,7 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     });
 }
 
-base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& command,
-                                             const std::string& bootstrap) {
+base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& command) {
     const auto found = generators_.find(command.id);
     if (found == generators_.end()) return invalid_generator_error("There is no such load generator.");
     LoadGenerator& one = *found->second;
@@ -158,8 +157,9 @@ base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& co
     switch (command.action) {
     case LoadGeneratorAction::start:
         if (!ended) return invalid_generator_error("The load generator is still running.");
-        if (bootstrap.empty()) return invalid_generator_error("The cluster is not running. Start it first.");
-        launch(command.id, one.row.name, one.row.plan, bootstrap, one.encoder);
+        if (target_->get().bootstrap.empty())
+            return invalid_generator_error("The cluster is not running. Start it first.");
+        launch(command.id, one.row.name, one.row.plan, one.encoder);
         return {};
     case LoadGeneratorAction::forget:
         if (!ended) return invalid_generator_error("The load generator is still running. Stop it first.");

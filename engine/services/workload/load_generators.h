@@ -1,5 +1,5 @@
 #pragma once
-// The load generators of one cluster. They know only its bootstrap addresses, so it can run anywhere, and
+// The load generators of one cluster. They know only its addresses and its ID, so it can run anywhere, and
 // they keep retrying while it is down. Call the methods from one thread; they never block on a generator.
 // Rows and events are published from the generators' own threads.
 
@@ -7,6 +7,7 @@
 #include "api/feed.h"
 #include "base/result.h"
 #include "services/workload/audit.h"
+#include "services/workload/target_cluster.h"
 
 #include <atomic>
 #include <functional>
@@ -32,15 +33,16 @@ public:
     LoadGenerators(const LoadGenerators&) = delete;
     LoadGenerators& operator=(const LoadGenerators&) = delete;
 
-    /// librdkafka security properties for the generators started from now on.
-    using Security = std::vector<std::pair<std::string, std::string>>;
-    void set_security(Security security) { security_ = std::move(security); }
+    /// Call it before start(), and whenever the brokers change.
+    void set_target(TargetCluster target) { target_->set(std::move(target)); }
+    /// Tells the generators that the cluster has stopped. Another one may take its addresses.
+    void clear_target() { target_->set({{}, target_->get().security, nullptr}); }
 
-    /// `bootstrap` has the form "host:port,host:port". `value_schema` is that of the plan's value_subject, if
-    /// it has one. A generator keeps it when it is restarted.
-    base::Result<> start(const api::StartLoadGenerators& command, const std::string& bootstrap,
+    /// `value_schema` is that of the plan's value_subject, if it has one. A generator keeps it when it is
+    /// restarted.
+    base::Result<> start(const api::StartLoadGenerators& command,
                          const api::SchemaResponse* value_schema = nullptr);
-    base::Result<> apply_control(const api::ControlLoadGenerator& command, const std::string& bootstrap);
+    base::Result<> apply_control(const api::ControlLoadGenerator& command);
     /// Neither waits for them to exit.
     void stop_all();
     void kill_all();
@@ -48,14 +50,15 @@ public:
 private:
     struct LoadGenerator;
 
-    void launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan, const std::string& bootstrap,
+    void launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan,
                 std::shared_ptr<const serde::Encoder> encoder);
     std::string unique_name(const std::string& wanted, bool numbered) const;
 
     api::Feed& feed_;
     Callback on_event_;
     int niceness_;
-    Security security_;
+    /// Shared, because a librdkafka client can outlive this object.
+    std::shared_ptr<SharedTargetCluster> target_ = std::make_shared<SharedTargetCluster>();
     Audit audit_;
     std::map<std::int32_t, std::unique_ptr<LoadGenerator>> generators_; ///< by id
     std::int32_t last_id_ = 0;

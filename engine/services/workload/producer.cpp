@@ -51,9 +51,15 @@ void Producer::run() {
             wait_while_paused();
         else if (prepare())
             produce_step();
-        if (report_.is_due()) report_.publish();
+        do_periodic_work();
     }
     finish();
+}
+
+void Producer::do_periodic_work() {
+    if (!report_.is_due()) return;
+    if (client_) follow_target(context_, *client_);
+    report_.publish();
 }
 
 bool Producer::open() {
@@ -221,7 +227,7 @@ void Producer::finish() {
     if (transaction_started_at_ && !control_.killed()) end_transaction();
     while (client_ && rd_kafka_outq_len(client_->get()) > 0 && !control_.killed()) {
         rd_kafka_flush(client_->get(), 100);
-        if (report_.is_due()) report_.publish();
+        do_periodic_work();
     }
     const bool killed = control_.killed();
     client_.reset(); // Discards unsent records.
@@ -237,7 +243,7 @@ Producer::Error Producer::with_retries(DesiredState give_up_at, Call call) {
         Error error(call());
         if (!error || !rd_kafka_error_is_retriable(error.get()) || control_.desired_state() >= give_up_at)
             return error;
-        if (report_.is_due()) report_.publish();
+        do_periodic_work();
         control_.wait(20ms);
     }
 }

@@ -21,6 +21,7 @@ public:
 private:
     using Error = KafkaPtr<rd_kafka_error_t>;
 
+    void do_periodic_work();
     bool open();
     bool prepare();
     void find_partitions();

@@ -70,6 +70,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
         return admitted.error();
 
     pipelines::SourceConnection connection{.bootstrap_servers = listener->bootstrap, .is_admitted = true};
+    connection.cluster_id = reconciler->rows().cluster.cluster_id;
     connection.requires_own_server = kind == api::ListenerKind::plaintext;
     if (kind == api::ListenerKind::plaintext) return connection;
     connection.properties = {{"security.protocol", "SSL"}, {"ssl.ca.location", security.authority_file}};

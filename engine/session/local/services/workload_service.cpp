@@ -1,6 +1,7 @@
 #include "session/local/services/workload_service.h"
 
 #include "base/log.h"
+#include "session/local/services/local_admin_service.h"
 #include "session/router/schema_fetcher.h"
 
 namespace local {
@@ -20,25 +21,30 @@ void WorkloadService::register_commands(router::CommandRouter& router) {
                                       [this, command](const api::SchemaResponse* schema) {
                                           if (auto running = cluster_.when_running()(); !running)
                                               return running;
-                                          return load_generators_.start(command, bootstrap_, schema);
+                                          return load_generators_.start(command, schema);
                                       });
         });
     router.add_immediate<api::ControlLoadGenerator>({}, [this](const api::ControlLoadGenerator& command) {
-        return load_generators_.apply_control(command, bootstrap_);
+        return load_generators_.apply_control(command);
     });
 }
 
 /// Load generators use the plaintext listener. Without one they use the inter-broker listener, with the
 /// owner's certificate.
 void WorkloadService::update_client_config() {
-    bootstrap_ = cluster_.row.bootstrap;
-    load_generators_.set_security({});
-    if (cluster_.layout.listeners.plaintext) return;
-    auto tls_settings = security_.tls().admin_client_settings();
-    if (!tls_settings)
-        return base::log::warn("cluster", "load generators cannot connect: {}", tls_settings.error().detail);
-    bootstrap_ = bootstrap_of(cluster_.plan.brokers, node::nodes_listener);
-    load_generators_.set_security(std::move(*tls_settings));
+    if (!cluster_.fleet) return;
+
+    workload::TargetCluster target;
+    target.bootstrap = cluster_.row.bootstrap;
+    target.verification = std::make_shared<client::ConnectionOptions>(trusted_connection_options(cluster_));
+    if (!cluster_.layout.listeners.plaintext) {
+        target.bootstrap = bootstrap_of(cluster_.plan.brokers, node::nodes_listener);
+        if (auto tls_settings = security_.tls().admin_client_settings())
+            target.security = std::move(*tls_settings);
+        else
+            base::log::warn("cluster", "load generators cannot connect: {}", tls_settings.error().detail);
+    }
+    load_generators_.set_target(std::move(target));
 }
 
 } // namespace local

@@ -13,7 +13,7 @@ public:
 
     void register_commands(router::CommandRouter& router) override;
     void start() override { update_client_config(); }
-    void on_stopped() override { bootstrap_.clear(); }
+    void on_stopped() override { load_generators_.clear_target(); }
     void on_brokers_changed() override { update_client_config(); }
 
     /// Kills all load generators without waiting for them.
@@ -24,7 +24,6 @@ private:
 
     ClusterContext& cluster_;
     SecurityService& security_;
-    std::string bootstrap_; ///< Empty while the cluster is stopped.
     workload::LoadGenerators load_generators_;
 };
 
