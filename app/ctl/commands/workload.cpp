@@ -27,6 +27,9 @@ namespace {
 
 using Instant = std::chrono::steady_clock::time_point;
 
+/// How long the generators may take to deliver their last records and to leave their group.
+constexpr auto generator_stop_timeout = std::chrono::seconds(5);
+
 /// Totals over all producers or all consumers.
 struct GeneratorTotals {
     std::int64_t done = 0, failed = 0, again = 0, missing = 0, p99_us = 0;
@@ -47,7 +50,8 @@ struct GeneratorStats {
         for (const auto& [id, row] : rows) {
             if (std::holds_alternative<api::ProducerPlan>(row.plan) != writers) continue;
             sum.done += row.acknowledged + row.read;
-            sum.failed += row.failed;
+            // A producer that has ended will never deliver the records that it still had.
+            sum.failed += api::has_ended(row.state) ? row.sent - row.acknowledged : row.failed;
             sum.again += row.read_again + row.written_twice;
             sum.missing += row.missing;
             sum.p99_us = std::max(sum.p99_us, row.p99_us.value_or(0));
@@ -174,6 +178,19 @@ base::Result<workload::TargetCluster> generator_target(const BrokerAccess& acces
     return target;
 }
 
+void stop_generators(workload::LoadGenerators& generators, api::Feed& feed, GeneratorStats& stats,
+                     int signals) {
+    generators.stop_all();
+
+    const Instant deadline = std::chrono::steady_clock::now() + generator_stop_timeout;
+    while (!stats.has_ended()) {
+        const bool is_interrupted = wait_for_termination_signal(signals) ||
+                                    base::has_shutdown_reached(base::ShutdownStage::kill_clients);
+        if (is_interrupted || std::chrono::steady_clock::now() >= deadline) generators.kill_all();
+        stats.take(feed);
+    }
+}
+
 int workload(const Invocation& call) {
     const auto plans = parse_generator_plans(call);
     if (!plans) return exit_usage;
@@ -229,13 +246,7 @@ int workload(const Invocation& call) {
         load_generators.set_target(*target);
     }
 
-    load_generators.stop_all();
-    while (!stats.has_ended()) {
-        if (wait_for_termination_signal(signals) ||
-            base::has_shutdown_reached(base::ShutdownStage::kill_clients))
-            load_generators.kill_all();
-        stats.take(feed);
-    }
+    stop_generators(load_generators, feed, stats, signals);
     const int print_code = call.wants_json() ? report() : print(total_text(stats));
     if (const auto* error = stats.find_error(workload::wrong_cluster_error_name))
         return report_failure(error->detail);
@@ -263,7 +274,7 @@ Commands workload_commands() {
           {"--consumers", "N", "Number of consumers in the group (default: 1)"},
           {"--group", "GROUP", "Consumer group ID (default: riparium-readers)"},
           {"--duration", "TIME", "Stop after this long, e.g. 30s (default: run until Ctrl+C)"}, line_output_option},
-         "Reports every second how many records were written, read, failed, read twice, or lost after being acknowledged. Exits with 1 if a record failed or is missing, or if none was written. It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n  ripariumctl workload orders --rate 1000 --duration 1min"},
+         "Reports every second how many records were written, read, failed, read twice, or lost after being acknowledged. A record that is not acknowledged within 5 seconds of the end counts as failed. Exits with 1 if a record failed or is missing, or if none was written. It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n  ripariumctl workload orders --rate 1000 --duration 1min"},
     };
 }
 // clang-format on
