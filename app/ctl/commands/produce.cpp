@@ -7,6 +7,7 @@
 #include "app/ctl/records/record_schemas.h"
 #include "app/ctl/records/record_text.h"
 #include "app/ctl/table.h"
+#include "kafka/client/sequenced_produce.h"
 #include "session/admin/permissions.h"
 
 #include <cerrno>
@@ -184,7 +185,8 @@ public:
     }
 
     bool send(std::vector<client::ProducerRecord> records) {
-        const client::ProduceAllResult done = client_.wait(client_->produce_all(std::move(records)));
+        const client::ProduceAllResult done =
+            client_.wait(client::produce_idempotent(*client_, std::move(records), producer_));
         records_written_ += done.written;
         if (!done.failure) return true;
         base::Error error = admin::with_needed_permission(typeid(api::ProduceRecords), *done.failure);
@@ -212,6 +214,7 @@ private:
 
     client::WaitingClient& client_;
     const ProduceOptions& options_;
+    client::ProducerSequences producer_;
     std::int64_t record_number_ = 0, records_written_ = 0;
 };
 

@@ -157,7 +157,7 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
     const auto self = shared_from_this();
     const wire::MetadataRequest request = metadata_request(names, may_create);
     wire::MetadataResponse response;
-    const auto done = co_await send_to_any_broker(request, response);
+    const auto done = co_await send_to_any_broker(request, response, options.metadata_timeout);
     if (!done) co_return done.error();
     if (response.error_code != 0) co_return broker_error(response.error_code);
     if (response.brokers.size() > max_brokers)

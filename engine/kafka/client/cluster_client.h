@@ -31,6 +31,8 @@ struct ClusterOptions {
     base::Duration bootstrap_timeout{};
     /// How long to wait for an unknown topic, because a new topic takes a moment to propagate.
     base::Duration missing_topic_timeout = std::chrono::seconds(3);
+    /// If not zero, a broker that takes longer for a Metadata request is given up for another one.
+    base::Duration metadata_timeout{};
     base::Duration retry_pause = std::chrono::milliseconds(20); ///< Doubles up to one second.
     std::uint32_t first_partition = 0; ///< The start of the round robin for records without a key.
 

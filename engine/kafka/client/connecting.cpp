@@ -88,6 +88,9 @@ std::vector<net::Endpoint> candidates_of(const ClusterClient::State& state) {
     for (const net::Endpoint& server : state.options.bootstrap) add(server);
     if (state.options.current_brokers && !state.closed)
         for (const net::Endpoint& broker : state.options.current_brokers()) add(broker);
+
+    std::ranges::stable_partition(candidates,
+                                  [&](const net::Endpoint& it) { return it != state.avoided_broker; });
     return candidates;
 }
 
@@ -183,11 +186,12 @@ Awaitable<base::Result<std::shared_ptr<Connection>>> ClusterClient::State::any_c
 }
 
 Awaitable<base::Result<>> ClusterClient::State::send_to_any_broker(const wire::Message& request,
-                                                                   wire::Message& response) {
+                                                                   wire::Message& response,
+                                                                   base::Duration timeout) {
     const auto self = shared_from_this();
     const auto connection = co_await any_connection();
     if (!connection) co_return connection.error();
-    const auto done = co_await (*connection)->call(request, response);
+    const auto done = co_await (*connection)->call(request, response, timeout);
     if (done || done.error().code != kafka::ErrorCode::network_exception) co_return done;
 
     // A SASL listener closes the connection without a reason if the first request is not SaslHandshake.
@@ -206,6 +210,11 @@ Awaitable<base::Result<>> ClusterClient::State::send_to_any_broker(const wire::M
                                       "and add the mechanism and the credentials.",
                                       (*second)->remote().text(), fmt::join(mechanisms, " or "),
                                       settings.tls ? "SASL_SSL" : "SASL_PLAINTEXT"));
+}
+
+void ClusterClient::State::avoid_broker(const net::Endpoint& endpoint) {
+    avoided_broker = endpoint;
+    if (const auto entry = connections.extract(endpoint)) entry.mapped()->close();
 }
 
 void ClusterClient::State::close() {

@@ -5,6 +5,7 @@
 #include "kafka/client/routing.h"
 #include "kafka/client/sequenced_produce.h"
 #include "kafka/records/builder.h"
+#include "kafka/wire/messages/producer_ids.h"
 
 #include <algorithm>
 #include <deque>
@@ -19,6 +20,11 @@ constexpr std::int16_t max_produce_by_name_version = 12;
 constexpr std::int32_t produce_timeout_ms = 30'000;
 // Well below what topics allow by default (max.message.bytes).
 constexpr std::size_t max_batch_bytes = 512 << 10;
+// An idempotent producer suspects its leader this early. The timeout doubles, for slow links and quotas.
+constexpr base::Duration first_resend_timeout = std::chrono::seconds(5);
+// A broker gets producer IDs from the controller, and records must also be written while that is down.
+constexpr auto producer_id_timeout = std::chrono::seconds(2);
+constexpr auto producer_id_request_interval = std::chrono::seconds(30);
 
 std::optional<base::Bytes> bytes_of(const std::optional<std::vector<base::Byte>>& bytes) {
     if (!bytes) return {};
@@ -33,11 +39,11 @@ struct PendingBatch {
 };
 
 base::Buffer batch_of(const std::vector<const ProducerRecord*>& records, std::int64_t now,
-                      std::int64_t producer_id = -1, std::int32_t sequence = -1) {
+                      std::int64_t producer_id = -1, std::int32_t sequence = -1, std::int16_t epoch = 0) {
     records::BatchOptions options;
     if (producer_id >= 0) {
         options.producer_id = producer_id;
-        options.producer_epoch = 0;
+        options.producer_epoch = epoch;
         options.base_sequence = sequence;
     }
     options.codec = records.front()->codec;
@@ -101,7 +107,8 @@ struct ProduceAttempt {
 };
 
 /// Makes one produce attempt.
-Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::ProduceRequest& request) {
+Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::ProduceRequest& request,
+                                      base::Duration timeout) {
     ProduceAttempt sent;
     const auto agreed = connection.version_for(wire::ProduceRequest::api);
     if (!agreed) {
@@ -116,7 +123,7 @@ Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::Produc
     }
     wire::ProduceResponse response;
     const auto begun = std::chrono::steady_clock::now();
-    const auto done = co_await connection.call(request, response, version);
+    const auto done = co_await connection.call(request, response, version, timeout);
     sent.produced.latency = std::chrono::steady_clock::now() - begun;
     if (!done) {
         sent.error = done.error();
@@ -138,34 +145,86 @@ Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::Produc
     co_return sent;
 }
 
-/// Produces a batch, retrying only while it is certain that nothing was written.
-Awaitable<base::Result<Produced>> write_batch(std::shared_ptr<ClusterClient::State> state,
-                                              const wire::ProduceRequest& request,
-                                              bool* may_be_written = nullptr) {
+/// Produces a batch. Unless `may_resend`, it retries only while it is certain that nothing was written.
+Awaitable<ProduceAttempt> write_batch(std::shared_ptr<ClusterClient::State> state,
+                                      const wire::ProduceRequest& request, bool may_resend) {
     const std::string topic = request.topic_data[0].name;
     const std::int32_t partition = request.topic_data[0].partition_data[0].index;
+    const base::Duration max_timeout = state->options.connection.request_timeout;
+    base::Duration timeout = may_resend ? std::min(first_resend_timeout, max_timeout) : max_timeout;
     Retry retry = state->retry();
+    bool may_be_written = false;
     for (;;) {
-        base::Error error;
-        bool final_error = false;
+        ProduceAttempt attempt;
         const auto leader = co_await state->leader_for_records(topic, partition);
-        if (leader) {
-            auto sent = co_await try_produce(*leader->connection, request);
-            sent.produced.partition = partition;
-            if (sent.error.code == kafka::ErrorCode::none) co_return sent.produced;
-            error = sent.error;
-            final_error = sent.may_be_written;
-            if (final_error && may_be_written)
-                *may_be_written = true;
-            else if (final_error)
-                error.detail += " (the record may have been written)";
-            state->invalidate_topic(topic);
-        } else {
-            error = leader.error();
+        if (leader)
+            attempt = co_await try_produce(*leader->connection, request, timeout);
+        else
+            attempt.error = leader.error();
+
+        kafka::ErrorCode& code = attempt.error.code;
+        if (may_be_written && code == kafka::ErrorCode::duplicate_sequence_number)
+            code = kafka::ErrorCode::none;
+        attempt.produced.partition = partition;
+        if (code == kafka::ErrorCode::none) co_return attempt;
+
+        state->invalidate_topic(topic);
+        if (may_resend && leader && code == kafka::ErrorCode::request_timed_out) {
+            state->avoid_broker(leader->endpoint);
+            timeout = std::min(timeout * 2, max_timeout);
         }
-        if (final_error || state->closed || !retry.allows(error)) co_return error;
+        if (attempt.may_be_written && !std::exchange(may_be_written, true))
+            retry.extend(state->options.operation_timeout);
+        attempt.may_be_written = may_be_written;
+
+        const bool could_duplicate = may_be_written && !may_resend;
+        if (could_duplicate || state->closed || !retry.allows(attempt.error)) co_return attempt;
         co_await retry.pause();
     }
+}
+
+base::Error error_with_warning(const ProduceAttempt& attempt) {
+    base::Error error = attempt.error;
+    if (attempt.may_be_written) error.detail += " (the record may have been written)";
+    return error;
+}
+
+/// Returns a new producer. It has no ID if the cluster denies one, or does not grant it in time.
+Awaitable<ProducerSequences> init_producer(std::shared_ptr<ClusterClient::State> state) {
+    const base::Instant began = std::chrono::steady_clock::now();
+    ProducerSequences producer;
+    producer.next_id_request = began + producer_id_request_interval;
+
+    wire::InitProducerIdRequest request;
+    request.transaction_timeout_ms = std::numeric_limits<std::int32_t>::max();
+    Retry retry = state->retry();
+    while (!state->closed && std::chrono::steady_clock::now() < began + producer_id_timeout) {
+        wire::InitProducerIdResponse response;
+        const auto done = co_await state->send_to_any_broker(request, response, producer_id_timeout);
+        if (done && response.error_code == 0) {
+            producer.producer_id = response.producer_id;
+            producer.epoch = response.producer_epoch;
+            break;
+        }
+
+        const base::Error error = done ? broker_error(response.error_code) : done.error();
+        if (!retry.allows(error)) break;
+        co_await retry.pause();
+    }
+    co_return producer;
+}
+
+/// Whether the leader has lost the producer's earlier batches, as in a recreated topic, and certainly does
+/// not have this one.
+bool needs_new_producer_id(const ProduceAttempt& attempt) {
+    return !attempt.may_be_written && (attempt.error.code == kafka::ErrorCode::out_of_order_sequence_number ||
+                                       attempt.error.code == kafka::ErrorCode::unknown_producer_id);
+}
+
+/// Sequence numbers wrap around to 0, as in Kafka's DefaultRecordBatch.incrementSequence.
+std::int32_t sequence_after(std::int32_t sequence, std::size_t records) {
+    constexpr std::size_t sequence_count = std::size_t{1} << 31;
+    return static_cast<std::int32_t>((static_cast<std::size_t>(sequence) + records) % sequence_count);
 }
 
 bool is_partitioned_by_key(const ProducerRecord& record) {
@@ -231,6 +290,51 @@ void split_batch(const PendingBatch& batch, std::deque<PendingBatch>& waiting) {
     waiting.push_front(std::move(first));
 }
 
+/// With `is_idempotent`, it obtains the producer's ID itself, and resends batches.
+Awaitable<ProduceAllResult> write_records(std::shared_ptr<ClusterClient::State> state,
+                                          const std::vector<ProducerRecord>& records,
+                                          ProducerSequences& producer, bool is_idempotent) {
+    ProduceAllResult all;
+    if (records.empty()) co_return all;
+
+    const bool by_key = std::ranges::any_of(records, is_partitioned_by_key);
+    const auto topic = co_await resolve_produce_topic(state, records.front().topic, by_key);
+    if (!topic) {
+        all.failure = topic.error();
+        co_return all;
+    }
+    if (is_idempotent && producer.producer_id < 0 &&
+        std::chrono::steady_clock::now() >= producer.next_id_request)
+        producer = co_await init_producer(state);
+
+    std::deque<PendingBatch> waiting = batches_of(records, *topic, state->next_partition);
+    while (!waiting.empty() && !all.failure) {
+        const PendingBatch pending = std::move(waiting.front());
+        waiting.pop_front();
+        const std::int32_t sequence = producer.next[pending.partition];
+        const base::Buffer batch =
+            batch_of(pending.records, state->clock.wall_ms(), producer.producer_id, sequence, producer.epoch);
+        const wire::ProduceRequest request = request_of(*pending.records.front(), pending.partition, batch);
+        const bool may_resend = is_idempotent && producer.producer_id >= 0;
+        const ProduceAttempt attempt = co_await write_batch(state, request, may_resend);
+
+        if (attempt.error.code == kafka::ErrorCode::none) {
+            producer.next[pending.partition] = sequence_after(sequence, pending.records.size());
+            if (all.written == 0) all.first_offset = attempt.produced.offset;
+            all.written += static_cast<std::int64_t>(pending.records.size());
+        } else if (attempt.error.code == kafka::ErrorCode::message_too_large && pending.records.size() > 1 &&
+                   !attempt.may_be_written) {
+            split_batch(pending, waiting); // Each half may fit within the size limit.
+        } else if (may_resend && sequence > 0 && needs_new_producer_id(attempt)) {
+            producer = co_await init_producer(state);
+            waiting.push_front(pending);
+        } else {
+            all.failure = error_with_warning(attempt);
+        }
+    }
+    co_return all;
+}
+
 } // namespace
 
 Awaitable<base::Result<Produced>> ClusterClient::produce_one(ProducerRecord record, bool* may_be_written) {
@@ -241,7 +345,12 @@ Awaitable<base::Result<Produced>> ClusterClient::produce_one(ProducerRecord reco
     const std::vector<const ProducerRecord*> alone(1, &record);
     const base::Buffer batch = batch_of(alone, state->clock.wall_ms());
     const wire::ProduceRequest request = request_of(record, partition, batch);
-    co_return co_await write_batch(state, request, may_be_written);
+
+    const ProduceAttempt attempt = co_await write_batch(state, request, false);
+    if (attempt.error.code == kafka::ErrorCode::none) co_return attempt.produced;
+    if (!may_be_written) co_return error_with_warning(attempt);
+    if (attempt.may_be_written) *may_be_written = true;
+    co_return attempt.error;
 }
 
 Awaitable<ProduceAllResult> ClusterClient::produce_all(std::vector<ProducerRecord> records) {
@@ -251,37 +360,17 @@ Awaitable<ProduceAllResult> ClusterClient::produce_all(std::vector<ProducerRecor
 Awaitable<ProduceAllResult> produce_sequenced(const ClusterClient& cluster,
                                               std::vector<ProducerRecord> records,
                                               ProducerSequences sequences) {
-    const auto state = cluster.state();
-    ProduceAllResult all;
-    if (records.empty()) co_return all;
-    const bool by_key = std::ranges::any_of(records, is_partitioned_by_key);
-    const auto topic = co_await resolve_produce_topic(state, records.front().topic, by_key);
-    if (!topic) {
-        all.failure = topic.error();
-        co_return all;
-    }
-    std::deque<PendingBatch> waiting = batches_of(records, *topic, state->next_partition);
-    while (!waiting.empty()) {
-        const PendingBatch next_pending = std::move(waiting.front());
-        waiting.pop_front();
-        std::int32_t& sequence = sequences.next[next_pending.partition];
-        const base::Buffer batch =
-            batch_of(next_pending.records, state->clock.wall_ms(), sequences.producer_id, sequence);
-        const wire::ProduceRequest request =
-            request_of(*next_pending.records.front(), next_pending.partition, batch);
-        const auto done = co_await write_batch(state, request);
-        if (done) {
-            sequence += static_cast<std::int32_t>(next_pending.records.size());
-            if (all.written == 0) all.first_offset = done->offset;
-            all.written += static_cast<std::int64_t>(next_pending.records.size());
-        } else if (done.error().code == kafka::ErrorCode::message_too_large &&
-                   next_pending.records.size() > 1) {
-            split_batch(next_pending, waiting); // Each half may fit within the size limit.
-        } else {
-            all.failure = done.error();
-            co_return all;
-        }
-    }
+    co_return co_await write_records(cluster.state(), records, sequences, false);
+}
+
+Awaitable<ProduceAllResult> produce_idempotent(const ClusterClient& cluster,
+                                               std::vector<ProducerRecord> records,
+                                               ProducerSequences& producer) {
+    const bool waits_for_all = !records.empty() && records.front().acks == -1;
+    const ProduceAllResult all = co_await write_records(cluster.state(), records, producer, waits_for_all);
+
+    // If the failed batch was written after all, the leader would take the next one for its duplicate.
+    if (all.failure) producer = ProducerSequences();
     co_return all;
 }
 

@@ -22,6 +22,8 @@ public:
     /// Whether the error is retriable and the deadline has not passed.
     bool allows(const base::Error& error) const;
     Awaitable<bool> pause();
+    /// Moves the deadline, so that `time` does not count against it.
+    void extend(base::Duration time) { deadline_ += time; }
     int attempts() const { return attempts_; }
 
 private:
@@ -58,7 +60,8 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     /// Returns a connection to any reachable broker. A slow broker delays the next one only briefly.
     Awaitable<base::Result<std::shared_ptr<Connection>>> any_connection();
     /// Makes one attempt on any broker. `response` must be default-constructed.
-    Awaitable<base::Result<>> send_to_any_broker(const wire::Message& request, wire::Message& response);
+    Awaitable<base::Result<>> send_to_any_broker(const wire::Message& request, wire::Message& response,
+                                                 base::Duration timeout = {});
 
     /// Makes one attempt on `node`, or on any broker if it is not given or unreachable.
     Awaitable<base::Result<>> send_request(std::optional<std::int32_t> node, const wire::Message& request,
@@ -96,6 +99,8 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     base::Result<net::Endpoint> endpoint_of(std::int32_t node) const;
     /// Invalidates the topic's cached metadata.
     void invalidate_topic(const std::string& topic_name) { topics.erase(topic_name); }
+    /// Prefers other brokers for metadata. One that is cut off does not respond, or still claims to lead.
+    void avoid_broker(const net::Endpoint& endpoint);
     void close();
 
     boost::asio::io_context& context;
@@ -109,6 +114,7 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     std::set<std::shared_ptr<Connection>> connecting; // Still being set up; close() ends them.
     std::map<std::pair<const void*, net::Endpoint>, std::shared_ptr<ConnectionAttempt>> attempts; // By pool.
     bool reached_broker = false;
+    std::optional<net::Endpoint> avoided_broker;
     std::map<std::int32_t, Node> nodes;
     std::map<std::string, Topic> topics;
     std::uint32_t next_partition = 0; // Round-robin counter for records without a key.

@@ -1,5 +1,5 @@
 #pragma once
-// Produces records with sequence numbers that the caller chooses (KIP-98). Threading, retries and errors are
+// Produces records with sequence numbers (KIP-98). Threading, retries and errors are
 // those of ClusterClient::produce_all().
 
 #include "kafka/client/cluster_client.h"
@@ -9,6 +9,8 @@ namespace client {
 struct ProducerSequences {
     std::int64_t producer_id = -1;             ///< -1 is not idempotent.
     std::map<std::int32_t, std::int32_t> next; ///< By partition; 0 if it is missing.
+    std::int16_t epoch = 0;
+    base::Instant next_id_request{}; ///< When produce_idempotent() may ask for a producer ID again.
 
     ProducerSequences() = default;
 };
@@ -18,5 +20,13 @@ struct ProducerSequences {
 Awaitable<ProduceAllResult> produce_sequenced(const ClusterClient& cluster,
                                               std::vector<ProducerRecord> records,
                                               ProducerSequences sequences);
+
+/// Produces as an idempotent producer, so that a batch without a response is sent again without duplicates.
+/// It has twice the operation timeout for that, because a new leader must be elected first. Without acks=all,
+/// or while the cluster grants no producer ID, it acts like ClusterClient::produce_all(). `producer` starts
+/// default-constructed, serves one topic and one call at a time, and must outlive the call.
+Awaitable<ProduceAllResult> produce_idempotent(const ClusterClient& cluster,
+                                               std::vector<ProducerRecord> records,
+                                               ProducerSequences& producer);
 
 } // namespace client
