@@ -113,6 +113,7 @@ base::Result<> Lifecycle::prepare() {
                            fmt::format("{} belongs to this cluster, and another program listens there. Stop "
                                        "that program, or start the cluster at new addresses.",
                                        taken->text()));
+    planner_.mark_addresses_in_use();
     std::vector<std::string> azs;
     for (const api::AzLayout& az : cluster_.layout.azs) azs.push_back(az.name);
     cluster_.fleet.emplace(

@@ -1,12 +1,16 @@
 #include "session/local/topology/address_registry.h"
 
 #include "base/log.h"
+#include "io/net/range_claim.h"
 #include "kafka/storage/disk/posix_disk.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <charconv>
 #include <cstdlib>
 #include <fcntl.h>
+#include <fmt/format.h>
+#include <sstream>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -18,6 +22,9 @@ namespace json = boost::json;
 namespace {
 
 constexpr std::size_t max_address_registry_bytes = 1U << 20U;
+constexpr base::TimestampMs range_reuse_delay_ms = 60 * 60 * 1000;
+/// The release time of a range that is in use.
+constexpr base::TimestampMs not_released = -1;
 
 /// An exclusive lock on the address registry. The kernel releases it if the process ends.
 class AddressRegistryLock {
@@ -77,6 +84,58 @@ std::int32_t AddressRegistry::reserve_range(
     if (range > 0 && !own.empty()) entries.insert_or_assign(range, own);
     if (entries != before) write(entries);
     return range;
+}
+
+void AddressRegistry::mark_in_use(std::int32_t range) const {
+    mark_released(range, not_released);
+}
+
+void AddressRegistry::mark_released(std::int32_t range, base::TimestampMs now) const {
+    if (range > 0) update_release_times([&](ReleaseTimes& times) { times[range] = now; });
+}
+
+std::vector<std::int32_t> AddressRegistry::recently_used(base::TimestampMs now) const {
+    std::vector<std::int32_t> ranges;
+    update_release_times([&](ReleaseTimes& times) {
+        for (auto& [range, time] : times) {
+            if (time == not_released && net::RangeClaim(range).is_acquired()) time = now;
+            // A range in use is listed too, because it may be released before the caller has chosen one.
+            if (time == not_released || time > now - range_reuse_delay_ms) ranges.push_back(range);
+        }
+
+        const auto last_use = [&](std::int32_t range) {
+            return times[range] == not_released ? now : times[range];
+        };
+        std::ranges::sort(ranges, std::greater(), last_use);
+    });
+    return ranges;
+}
+
+/// Each line of the file has a range and its release time.
+void AddressRegistry::update_release_times(const std::function<void(ReleaseTimes&)>& change) const {
+    if (file_.empty()) return;
+    std::error_code ignored;
+    fs::create_directories(file_.parent_path(), ignored);
+    const AddressRegistryLock lock(file_);
+
+    storage::PosixDisk disk;
+    const fs::path file = fs::path(file_).replace_extension(".released");
+    ReleaseTimes times;
+    if (const auto content = storage::read_file(disk, file, max_address_registry_bytes)) {
+        std::istringstream lines{std::string(base::as_text(*content))};
+        std::int32_t range = 0;
+        for (base::TimestampMs time = 0; lines >> range >> time;) times[range] = time;
+    }
+
+    const ReleaseTimes before = times;
+    change(times);
+    if (times == before) return;
+
+    std::string text;
+    for (const auto& [range, time] : times) text += fmt::format("{} {}\n", range, time);
+    if (const auto written = storage::replace_file(disk, file, base::as_bytes(text), false); !written)
+        base::log::warn("cluster", "the next cluster may get this one's addresses and clients: {}",
+                        written.error().detail);
 }
 
 AddressRegistry::Entries AddressRegistry::read() const {

@@ -22,6 +22,23 @@ std::vector<std::int32_t> own_ranges(const AddressQuery& request) {
     return own;
 }
 
+/// Avoids the `recent` ranges, whose clients may still be running. If no other range is free, it gives up the
+/// older half of them, and so on.
+Result<net::AddressPlan> plan_new_addresses(const std::vector<net::AddressRequest>& requests,
+                                            std::vector<std::int32_t> recent,
+                                            const std::function<bool(const Endpoint&)>& is_available) {
+    const auto is_unused = [&](const Endpoint& endpoint) {
+        const auto place = net::address_parts_of(endpoint);
+        const bool is_recent = place && std::ranges::count(recent, place->range) > 0;
+        return !is_recent && is_available(endpoint);
+    };
+
+    for (;; recent.resize(recent.size() / 2)) {
+        auto plan = net::plan_addresses(requests, is_unused);
+        if (recent.empty() || (plan && plan->range > 0)) return plan;
+    }
+}
+
 } // namespace
 
 Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQuery& request,
@@ -36,6 +53,7 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
     }
     const auto requests = address_requests(request.layout, request.controllers, known);
     const auto own = own_ranges(request);
+    const auto recent = registry.recently_used(base::SystemClock().wall_ms());
     Result<net::AddressPlan> plan = net::AddressPlan();
     registry.reserve_range(request.folder, [&](const std::set<std::int32_t>& others) {
         for (const std::int32_t range : own) {
@@ -44,7 +62,7 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
             return range;
         }
         found.newly_chosen = true;
-        plan = net::plan_addresses(requests, [&](const Endpoint& endpoint) {
+        plan = plan_new_addresses(requests, recent, [&](const Endpoint& endpoint) {
             const auto place = net::address_parts_of(endpoint);
             const bool owned =
                 place && (others.contains(place->range) || std::ranges::count(own, place->range) > 0);

@@ -1,6 +1,7 @@
 #pragma once
 // Chooses a cluster's addresses. An existing cluster keeps its previous ones, and a new cluster takes a free
-// range. Thread: control; the first call may come from the thread that creates the session.
+// range that was not used recently. Thread: control; the first call may come from the thread that creates the
+// session.
 
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/node_plan.h"

@@ -71,6 +71,16 @@ base::Result<> NodePlanner::plan() {
     return {};
 }
 
+void NodePlanner::mark_addresses_in_use() {
+    range_in_use_ = cluster_.addresses.plan.range;
+    address_registry_.mark_in_use(range_in_use_);
+}
+
+void NodePlanner::release_addresses() {
+    address_registry_.mark_released(std::exchange(range_in_use_, 0), base::SystemClock().wall_ms());
+    claim_ = {};
+}
+
 bool NodePlanner::retry_with_other_addresses(const base::Error& error) {
     // Addresses that applications may already know are never changed without a request.
     if (!error.is(base::ErrorCategory::network) || !cluster_.addresses.newly_chosen || retries_left_ == 0)

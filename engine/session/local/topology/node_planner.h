@@ -23,7 +23,9 @@ public:
     base::Result<> load();
     /// Chooses the addresses, and claims their range until release_addresses(). REQUIRES: is_loaded().
     base::Result<> plan();
-    void release_addresses() { claim_ = {}; }
+    /// Keeps new clusters out of the range for a while after its release. Call it before the nodes listen.
+    void mark_addresses_in_use();
+    void release_addresses();
 
     /// Another cluster may take an address between planning and listening. Returns whether the start that
     /// failed with `error` should be repeated. The next plan() then chooses other addresses.
@@ -35,6 +37,7 @@ private:
     AddressRegistry address_registry_;
     std::optional<TopologyStore::StoredTopology> stored_;
     net::RangeClaim claim_;
+    std::int32_t range_in_use_ = 0;
     bool new_addresses_ = false;
     int retries_left_ = 0;
 };
