@@ -110,6 +110,19 @@ void append_cordoned(const BrokerRegistration& broker, const std::vector<base::U
     records.push_back(versioned(std::move(r)));
 }
 
+std::vector<ConfigRecord> broker_config_deletions(const ClusterImage& image, BrokerId id) {
+    const std::string name = std::to_string(id.value);
+    std::vector<ConfigRecord> deletions;
+    for (const auto& [key, value] : image.configs_of(ConfigResourceType::broker, name)) {
+        ConfigRecord& deletion = deletions.emplace_back();
+        deletion.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
+        deletion.resource_name = name;
+        deletion.name = key;
+        deletion.value = std::nullopt;
+    }
+    return deletions;
+}
+
 } // namespace
 
 base::Result<> ControllerCore::check_broker_epoch(std::int32_t broker, std::int64_t epoch) const {
@@ -191,6 +204,11 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
             change_partitions({.unclean_shutdown = id}, decision.records);
         else if (existing != nullptr)
             change_partitions({.leaving = id}, decision.records);
+        // A new broker may have the ID of a removed one, and must not inherit its configs. A broker that
+        // returns after a failed removal has shut down cleanly, and keeps them.
+        if (existing == nullptr && request.previous_broker_epoch < 0)
+            for (ConfigRecord& deletion : broker_config_deletions(image_, id))
+                decision.records.push_back(versioned(std::move(deletion)));
         // The decision may span several batches, and a broker that has applied its epoch must have seen all.
         record.broker_epoch = next_offset.value + std::ssize(decision.records);
         session = Session{};
@@ -329,15 +347,6 @@ ControllerCore::unregister_broker(const wire::UnregisterBrokerRequest& request) 
         change_partitions({.unclean_shutdown = broker->id}, decision.records);
     else
         change_partitions({.leaving = broker->id}, decision.records);
-    // Delete its configs, because the next broker that is added reuses this id.
-    ConfigRecord removal;
-    removal.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
-    removal.resource_name = std::to_string(broker->id.value);
-    removal.value = std::nullopt;
-    for (const auto& [key, value] : image_.configs_of(ConfigResourceType::broker, removal.resource_name)) {
-        removal.name = key;
-        decision.records.push_back(versioned(ConfigRecord(removal)));
-    }
     UnregisterBrokerRecord r;
     r.broker_id = broker->id.value;
     r.broker_epoch = broker->epoch;

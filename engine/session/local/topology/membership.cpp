@@ -330,27 +330,36 @@ void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     node->set_being_removed(true);
     const bool was_running = node->state() != NodeHost::State::down;
-    const auto abort_unless_drained = [this, request_id, broker, node, was_running](const char* note) {
-        const auto drained = check_drained(broker);
-        if (drained) return false;
-        finish_removal(request_id, Error(drained.error(), drained.error().detail + note));
-        if (was_running) cluster_.nodes.start(*node, [](const Result<>&) {});
-        return true;
+
+    const auto keep_broker = [this, request_id, node, was_running](const Error& error) {
+        finish_removal(request_id, error);
+        if (was_running && !cluster_.waits.closed()) cluster_.nodes.start(*node, [](const Result<>&) {});
     };
+
+    const auto on_unregistered = [=, this](const Result<>& result) {
+        // An earlier removal may have timed out, and unregistered it afterwards.
+        if (!result && result.error().code != ErrorCode::broker_id_not_registered)
+            return keep_broker(Error(
+                result.error(),
+                fmt::format("Broker {} was drained but not removed, because it could not be unregistered "
+                            "({}). Check the controllers and the other brokers, and remove it again.",
+                            broker, result.error().detail)));
+
+        // Until it was unregistered, it could be chosen as a follower.
+        if (const auto drained = check_drained(broker); !drained) return keep_broker(drained.error());
+        remove_broker_state(request_id, broker);
+    };
+
     cluster_.nodes.stop(*node, [=, this](const Result<>&) {
         if (cluster_.waits.closed())
             return finish_removal(request_id, cluster_stopped()); // The admin client is disconnected.
+
         // Until it stopped, the broker could get a new partition and acknowledge its records.
-        if (abort_unless_drained("")) return;
+        if (const auto drained = check_drained(broker); !drained) return keep_broker(drained.error());
         const auto operation = [broker](client::ClusterClient& client) {
             return client.unregister_broker(broker);
         };
-        cluster_.admin.execute(operation, [=, this](const Result<>& result) {
-            if (!result) return finish_removal(request_id, result);
-            // Until it was unregistered, it could be chosen as a follower.
-            if (!abort_unless_drained(" If you keep it, set its dynamic configs again: they were deleted."))
-                remove_broker_state(request_id, broker);
-        });
+        cluster_.admin.execute(operation, on_unregistered);
     });
 }
 
