@@ -1,5 +1,6 @@
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/topology/document.h"
+#include "session/local/topology/layout_merge.h"
 #include "session/local/topology/reconcile.h"
 #include "session/local/topology/topology_store.h"
 #include "support/test_program.h"
@@ -47,12 +48,12 @@ private slots:
     void a_new_cluster_follows_its_document() {
         ReconcileInputs inputs;
         inputs.document = ha();
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QVERIFY(result.layout == ha());
         QVERIFY(result.findings.empty());
     }
     void an_unchanged_cluster_has_no_findings() {
-        const auto result = local::reconcile(unchanged_cluster_inputs());
+        const auto result = *local::reconcile(unchanged_cluster_inputs());
         QVERIFY(result.layout == *unchanged_cluster_inputs().previous_layout);
         QVERIFY(result.findings.empty());
     }
@@ -62,14 +63,14 @@ private slots:
         inputs.previous_layout->azs[1].brokers = {{5, 10LL << 30}};
         inputs.folders = {1, 3, 4, 5};
         inputs.assigned = {{1, {"a", 5}}, {3, {"c", 5}}, {4, {"a", 0}}, {5, {"b", 5}}};
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QVERIFY(result.layout == *inputs.previous_layout);
         QVERIFY(result.findings.empty());
     }
     void a_broker_added_to_the_document_joins() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
         add(inputs.document, 2, 9, 30);
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3, 9}));
         QCOMPARE(result.layout.azs[2].brokers[1].storage_bytes, 30LL << 30);
         QCOMPARE(result.findings.size(), std::size_t{1});
@@ -80,7 +81,7 @@ private slots:
     void a_broker_removed_from_the_document_stays_while_it_has_replicas() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.document.azs.erase(inputs.document.azs.begin()); // AZ a, with broker 1.
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(result.layout.azs[0].name, std::string("a")); // The AZ's index determines its addresses.
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3}));
         QCOMPARE(result.findings.size(), std::size_t{1});
@@ -92,7 +93,7 @@ private slots:
         add(*inputs.previous_layout, 0, 4);
         inputs.previous_document = inputs.previous_layout;
         inputs.folders.insert(4);
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3}));
         QCOMPARE(result.findings.size(), std::size_t{1});
         QCOMPARE(result.findings[0].kind, FindingKind::broker_gone);
@@ -101,7 +102,7 @@ private slots:
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.document.azs[2].brokers = {{9, 10LL << 30}};
         inputs.assigned.clear();
-        QCOMPARE(ids(local::reconcile(inputs).layout), (std::vector<std::int32_t>{1, 2, 9, 3}));
+        QCOMPARE(ids(local::reconcile(inputs)->layout), (std::vector<std::int32_t>{1, 2, 9, 3}));
     }
     void a_broker_known_only_from_its_folder_and_the_metadata_log_is_restored() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
@@ -109,7 +110,7 @@ private slots:
         inputs.previous_document.reset();
         inputs.folders.insert(4);
         inputs.assigned[4] = {"b", 3};
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 4, 3}));
         QCOMPARE(result.findings.size(), std::size_t{1});
         QCOMPARE(result.findings[0].kind, FindingKind::broker_found);
@@ -118,13 +119,13 @@ private slots:
     void an_unreferenced_folder_is_not_a_broker() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.folders.insert(4);
-        QCOMPARE(ids(local::reconcile(inputs).layout), (std::vector<std::int32_t>{1, 2, 3}));
+        QCOMPARE(ids(local::reconcile(inputs)->layout), (std::vector<std::int32_t>{1, 2, 3}));
     }
     void missing_brokers_and_folders_are_reported() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.folders = {1, 3};
         inputs.assigned[7] = {"a", 2};
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3}));
         QCOMPARE(result.findings.size(), std::size_t{2});
         QCOMPARE(result.findings[0].kind, FindingKind::broker_missing);
@@ -137,10 +138,43 @@ private slots:
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.document.broker_config["num.partitions"] = "7";
         inputs.document.address_range = 33;
-        const auto result = local::reconcile(inputs);
+        const auto result = *local::reconcile(inputs);
         QCOMPARE(result.layout.broker_config.at("num.partitions"), std::string("7"));
         QCOMPARE(result.layout.address_range, 33);
         QVERIFY(result.findings.empty());
+    }
+    void an_edit_keeps_every_setting_that_was_made_at_run_time() {
+        ReconcileInputs inputs = unchanged_cluster_inputs();
+        api::ClusterLayout& running = *inputs.previous_layout;
+        running.listeners = {
+            .plaintext = false, .tls = true, .certificate = api::ClientCertificate::required};
+        running.network_rules.emplace();
+        running.broker_config["allow.everyone.if.no.acl.found"] = "false";
+        running.schema_registry = running.enforce_volume_size = running.automatic_recovery = true;
+        running.connect_workers = running.sql_servers = 2;
+        running.tiered_storage.emplace();
+        running.azs[1].brokers[0].storage_bytes *= 2;
+        add(running, 0, 4);
+
+        api::ClusterLayout expected = running;
+        for (api::ClusterLayout* layout : {&inputs.document, &expected}) {
+            layout->broker_config["num.partitions"] = "3";
+            layout->listeners.iam = true;
+            add(*layout, 2, 9);
+        }
+        QVERIFY(local::reconcile(inputs)->layout == expected);
+        QVERIFY(local::widened_keys(running, expected).empty());
+        QCOMPARE(local::widened_keys(running, ha()),
+                 (std::vector<std::string>{"listeners.plaintext", "network_rules",
+                                           "broker_config.allow.everyone.if.no.acl.found"}));
+    }
+    void a_new_firewall_rule_does_not_restore_a_removed_one() {
+        using Rules = std::vector<std::string>;
+        ReconcileInputs inputs = unchanged_cluster_inputs();
+        inputs.previous_document->network_rules = Rules{"10.0.0.1", "10.0.0.2"};
+        inputs.previous_layout->network_rules = Rules{"10.0.0.2", "10.0.0.3"};
+        inputs.document.network_rules = Rules{"10.0.0.1", "10.0.0.4"};
+        QCOMPARE(*local::reconcile(inputs)->layout.network_rules, (Rules{"10.0.0.3", "10.0.0.4"}));
     }
     void a_document_of_another_cluster_with_the_same_name_is_refused() {
         const QTemporaryDir dir;

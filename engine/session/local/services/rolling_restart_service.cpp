@@ -84,6 +84,11 @@ base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::
         const auto lock = cluster_.data_dir.lock();
         if (!lock) return lock.error();
         if (const auto saved = save_document(document, *wanted); !saved) return saved;
+        // The file is unchanged, so the next start would keep the listeners of the previous run.
+        if (is_hand_written(document) && plan != cluster_.layout.listeners)
+            return base::Error(
+                ErrorCategory::invalid_argument,
+                "The listeners were set while the cluster ran. Start it, and then change them.");
     }
     if (services_.approvals.is_new_reach(plan.reach)) services_.approvals.approve_reach(plan.reach);
     cluster_.layout.listeners = plan;

@@ -65,6 +65,8 @@ NodeList read(const json::value& from) {
     list.document = read_layout(from, "document");
     if (const json::value* file = from.as_object().if_contains("document_file"))
         list.document_file = json::value_to<std::string>(*file);
+    if (const json::value* keys = from.as_object().if_contains("document_keys"))
+        for (const json::value& key : keys->as_array()) list.document_keys.emplace(key.as_string());
     return list;
 }
 
@@ -107,6 +109,7 @@ Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_d
     if (list.layout) root["layout"] = json::parse(print_document(*list.layout));
     if (list.document) root["document"] = json::parse(print_document(*list.document));
     if (!list.document_file.empty()) root["document_file"] = list.document_file;
+    if (!list.document_keys.empty()) root["document_keys"] = json::value_from(list.document_keys);
     const std::string text = json::serialize(root) + "\n";
     const auto path = data_dir / node_list_name;
     // Most starts change nothing, and reading the file is faster than syncing it.

@@ -6,6 +6,8 @@
 #include "kafka/storage/disk/disk.h"
 #include "session/local/topology/node_plan.h"
 
+#include <set>
+
 namespace local {
 
 inline constexpr const char* node_list_name = "nodes.json";
@@ -24,6 +26,7 @@ struct NodeList {
     std::optional<api::ClusterLayout> layout;                 ///< Unset in a file from an older version.
     std::optional<api::ClusterLayout> document;               ///< The document or preset at that time.
     std::string document_file;                                ///< An absolute path; empty without a document.
+    std::set<std::string> document_keys;                      ///< The keys that the document named.
 };
 
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan);

@@ -1,5 +1,7 @@
 #include "session/local/topology/reconcile.h"
 
+#include "session/local/topology/layout_merge.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -14,18 +16,6 @@ using api::FindingKind;
 namespace {
 
 constexpr std::size_t max_layout_azs = 3;
-
-struct BrokerPlacement {
-    std::string az;
-    BrokerLayout broker;
-};
-
-std::map<std::int32_t, BrokerPlacement> broker_placements_of(const ClusterLayout& layout) {
-    std::map<std::int32_t, BrokerPlacement> places;
-    for (const AzLayout& az : layout.azs)
-        for (const BrokerLayout& broker : az.brokers) places[broker.id] = {az.name, broker};
-    return places;
-}
 
 /// An AZ's position is part of its addresses, so existing AZs keep their order and new ones follow.
 void keep_az_order(ClusterLayout& layout, const ClusterLayout& before) {
@@ -50,7 +40,7 @@ std::int64_t replicas_on(const Assignments& assigned, std::int32_t broker) {
 
 } // namespace
 
-ReconcileResult reconcile(const ReconcileInputs& inputs) {
+base::Result<ReconcileResult> reconcile(const ReconcileInputs& inputs) {
     ReconcileResult verdict;
     const auto report = [&](FindingKind kind, std::int32_t broker, const std::string& az) {
         Finding& finding = verdict.findings.emplace_back();
@@ -60,12 +50,14 @@ ReconcileResult reconcile(const ReconcileInputs& inputs) {
         finding.replicas = replicas_on(inputs.assigned, broker);
     };
     ClusterLayout& layout = verdict.layout;
-    // An unedited document may be stale, because saving it failed or was interrupted.
-    const bool edited = !inputs.previous_layout || inputs.previous_document != inputs.document;
-    layout = edited ? inputs.document : *inputs.previous_layout;
-    const auto& then = inputs.previous_document;
-    if (inputs.previous_layout && then && then->address_range == inputs.document.address_range)
-        layout.address_range = inputs.previous_layout->address_range;
+    layout = inputs.document;
+    if (const auto& previous = inputs.previous_layout) {
+        const LayoutEdit edit{inputs.previous_document.value_or(*previous), inputs.document,
+                              inputs.added_keys};
+        auto edited = apply_edit(*previous, edit);
+        if (!edited) return edited.error();
+        layout = std::move(*edited);
+    }
 
     const auto before = inputs.previous_layout ? broker_placements_of(*inputs.previous_layout)
                                                : std::map<std::int32_t, BrokerPlacement>();

@@ -25,13 +25,15 @@ struct ReconcileInputs {
     std::optional<api::ClusterLayout> previous_layout;   ///< The previous layout; unset if never started.
     std::set<std::int32_t> folders;                      ///< The brokers that have a folder.
     Assignments assigned;
+    std::set<std::string> added_keys; ///< See LayoutEdit.
 };
 
 struct ReconcileResult {
     api::ClusterLayout layout; ///< The layout to start.
     std::vector<api::Finding> findings;
 };
-ReconcileResult reconcile(const ReconcileInputs& inputs);
+/// Fails like apply_edit().
+base::Result<ReconcileResult> reconcile(const ReconcileInputs& inputs);
 
 /// Formats a finding for the log and the command line. The GUI has its own translated messages.
 std::string finding_message(const api::Finding& finding);

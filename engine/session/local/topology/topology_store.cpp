@@ -2,9 +2,11 @@
 
 #include "base/log.h"
 #include "session/local/topology/document.h"
+#include "session/local/topology/layout_merge.h"
 #include "session/local/topology/metadata_scan.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace local {
 
@@ -21,7 +23,9 @@ TopologyStore::StoredTopology TopologyStore::load_preview(const fs::path& data_d
     const auto list = load_node_list(disk_, data_dir);
     if (!list) return memory;
     memory.addresses = addresses_of(*list);
-    if (list->layout && list->document == given) memory.layout = *list->layout;
+    if (list->layout && list->document)
+        if (auto edited = apply_edit(*list->layout, {*list->document, given}))
+            memory.layout = std::move(*edited);
     if (list->layout && !memory.layout.tiered_storage)
         memory.layout.tiered_storage = list->layout->tiered_storage;
     return memory;
@@ -47,7 +51,27 @@ bool same_layout(ClusterLayout document, std::optional<ClusterLayout> known) {
     return document == *known;
 }
 
+void log_kept_settings(const ClusterLayout& document, const ClusterLayout& layout) {
+    std::set<std::string> kept = differing_keys(document, layout);
+    kept.erase("addresses");
+    if (kept.empty()) return;
+
+    base::log::info("cluster",
+                    "{} keeps these settings of its previous run, which differ from the cluster file: {}",
+                    layout.name, fmt::to_string(fmt::join(kept, ", ")));
+}
+
 } // namespace
+
+ClusterLayout TopologyStore::with_defaults(ClusterLayout layout) const {
+    if (adapt_defaults_) adapt_defaults_(layout);
+    return layout;
+}
+
+bool TopologyStore::was_edited_since_load() const {
+    const auto now = load_document(document_);
+    return now && !same_layout(with_defaults(*now), configured_layout_);
+}
 
 /// Only a cluster's own document may change its name or layout. That is the document it was started with, the
 /// one next to its folder, or an unchanged copy that has no cluster of its own.
@@ -96,17 +120,24 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
 
 Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_dir,
                                                           const ClusterLayout& given) {
-    configured_layout_ = given;
+    configured_layout_ = with_defaults(given);
     if (!document_.empty() && disk_.exists(document_)) {
         auto now = load_document(document_);
         if (!now) return now.error();
-        configured_layout_ = std::move(*now);
+        configured_layout_ = with_defaults(std::move(*now));
+
+        const auto text = read_document_text(document_);
+        if (!text) return text.error();
+        configured_keys_ = named_keys(*text);
     }
     const auto list = load_node_list(disk_, data_dir);
     if (list) {
         if (const auto same = check_same_cluster(data_dir, *list); !same) return same.error();
         // A preset only creates a cluster and never modifies an existing one.
-        if (document_.empty() && list->document) configured_layout_ = *list->document;
+        if (document_.empty() && list->document) {
+            configured_layout_ = with_defaults(*list->document);
+            configured_keys_ = list->document_keys;
+        }
     }
     ReconcileInputs inputs;
     inputs.document = configured_layout_;
@@ -117,10 +148,22 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         memory.addresses = addresses_of(*list);
         inputs.previous_layout = list->layout;
         inputs.previous_document = list->document;
+        for (const std::string& key : configured_keys_)
+            if (!list->document_keys.empty() && !list->document_keys.contains(key))
+                inputs.added_keys.insert(key);
     }
-    ReconcileResult verdict = reconcile(inputs);
-    memory.layout = std::move(verdict.layout);
-    memory.findings = std::move(verdict.findings);
+    previous_run_ = {!inputs.folders.empty(), inputs.previous_layout};
+
+    auto verdict = reconcile(inputs);
+    if (!verdict) return verdict.error();
+    memory.layout = std::move(verdict->layout);
+    memory.findings = std::move(verdict->findings);
+
+    // The default of plaintext depends on the other listeners, including those that were set at run time.
+    const bool was_closed = inputs.previous_layout && !inputs.previous_layout->listeners.plaintext;
+    if (was_closed) memory.layout = with_defaults(memory.layout);
+
+    if (!document_.empty()) log_kept_settings(configured_layout_, memory.layout);
     return memory;
 }
 
@@ -128,21 +171,28 @@ Result<> TopologyStore::save(const fs::path& data_dir, const ClusterLayout& layo
     ClusterLayout meant = layout;
     // If the document specifies no range, a chosen range alone is no reason to rewrite it.
     if (configured_layout_.address_range == 0) meant.address_range = 0;
-    const bool follow = !document_.empty() && meant != configured_layout_ && !is_hand_written(document_);
+    const bool follow = !document_.empty() && meant != configured_layout_ && !is_hand_written(document_) &&
+                        !was_edited_since_load();
     NodeList list = node_list_of(layout, plan);
-    list.document = follow ? layout : configured_layout_;
+    list.document = configured_layout_;
     list.document_file = absolute_name(document_);
+    list.document_keys = configured_keys_;
     if (const auto kept = save_node_list(disk_, data_dir, list); !kept) return kept;
     if (!follow) return {};
-    const auto saved = save_document(document_, layout);
-    if (saved) {
-        configured_layout_ = layout;
+
+    // nodes.json names the new document only after it is written. Otherwise, after a crash in between, the
+    // old document would look like an edit that undoes the change.
+    if (const auto saved = save_document(document_, layout); !saved) {
+        base::log::warn("cluster",
+                        "the cluster file could not be updated and no longer matches the cluster: {}",
+                        saved.error().detail);
         return {};
     }
-    base::log::warn("cluster", "the cluster file could not be updated and no longer matches the cluster: {}",
-                    saved.error().detail);
-    list.document = configured_layout_;
-    return save_node_list(disk_, data_dir, list);
+
+    list.document = configured_layout_ = layout;
+    list.document_keys = configured_keys_ = named_keys(print_document(layout));
+    (void)save_node_list(disk_, data_dir, list); // If it fails, the next start applies the change again.
+    return {};
 }
 
 } // namespace local

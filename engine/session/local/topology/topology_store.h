@@ -11,8 +11,10 @@ namespace local {
 class TopologyStore {
 public:
     /// `document` is the `.riparium` file to keep up to date; empty for a cluster created from a preset.
-    TopologyStore(storage::Disk& disk, std::filesystem::path document)
-        : disk_(disk), document_(std::move(document)) {}
+    /// For `adapt_defaults`, see EmbeddedOptions.
+    TopologyStore(storage::Disk& disk, std::filesystem::path document,
+                  std::function<void(api::ClusterLayout&)> adapt_defaults = {})
+        : disk_(disk), document_(std::move(document)), adapt_defaults_(std::move(adapt_defaults)) {}
 
     struct StoredTopology {
         api::ClusterLayout layout;
@@ -27,16 +29,28 @@ public:
     StoredTopology load_preview(const std::filesystem::path& data_dir, const api::ClusterLayout& given);
 
     /// Saves durably, or fails without changes. The document is written only if it differs. If it is
-    /// hand-written or that write fails, the document becomes stale and `nodes.json` takes precedence.
+    /// hand-written, has a new edit, or that write fails, only `nodes.json` has the change.
     base::Result<> save(const std::filesystem::path& data_dir, const api::ClusterLayout& layout,
                         const NodePlan& plan);
 
+    struct PreviousRun {
+        bool has_data = false; ///< Some broker has a folder.
+        std::optional<api::ClusterLayout> layout;
+    };
+    /// What the last load() found.
+    const PreviousRun& previous_run() const { return previous_run_; }
+
 private:
+    api::ClusterLayout with_defaults(api::ClusterLayout layout) const;
+    bool was_edited_since_load() const;
     base::Result<> check_same_cluster(const std::filesystem::path& data_dir, const NodeList& left) const;
 
     storage::Disk& disk_;
     std::filesystem::path document_;
-    api::ClusterLayout configured_layout_; ///< The content of the document, or the preset.
+    api::ClusterLayout configured_layout_;  ///< The content of the document, or the preset.
+    std::set<std::string> configured_keys_; ///< The keys that the document names.
+    std::function<void(api::ClusterLayout&)> adapt_defaults_;
+    PreviousRun previous_run_;
 };
 
 } // namespace local
