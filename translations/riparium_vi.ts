@@ -1077,6 +1077,180 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::AccessTab</name>
+    <message>
+        <source>Entry points</source>
+        <translation>Các điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Entry point</source>
+        <translation>Điểm truy cập</translation>
+    </message>
+    <message>
+        <source>Reachable from</source>
+        <translation>Truy cập được từ</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Xác thực</translation>
+    </message>
+    <message>
+        <source>Rights</source>
+        <translation>Quyền</translation>
+    </message>
+    <message>
+        <source>No client can connect</source>
+        <translation>Không máy khách nào kết nối được</translation>
+    </message>
+    <message>
+        <source>The cluster is not running.</source>
+        <translation>Cụm không chạy.</translation>
+    </message>
+    <message>
+        <source>Access is unknown</source>
+        <translation>Không rõ quyền truy cập</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
+        <translation>API của Kafka không cho biết ai truy cập được cụm này. Hãy kiểm tra listener và tường lửa của cụm.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessText</name>
+    <message>
+        <source>This machine</source>
+        <translation>Máy này</translation>
+    </message>
+    <message>
+        <source>This machine and its containers</source>
+        <translation>Máy này và các container của nó</translation>
+    </message>
+    <message>
+        <source>The network</source>
+        <translation>Mạng</translation>
+    </message>
+    <message>
+        <source>Blocked by the firewall</source>
+        <translation>Bị tường lửa chặn</translation>
+    </message>
+    <message>
+        <source>Blocked by the security groups</source>
+        <translation>Bị các nhóm bảo mật chặn</translation>
+    </message>
+    <message>
+        <source>firewall: %1</source>
+        <translation>tường lửa: %1</translation>
+    </message>
+    <message>
+        <source>security groups: %1</source>
+        <translation>nhóm bảo mật: %1</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Any unsigned token</source>
+        <translation>Token không có chữ ký bất kỳ</translation>
+    </message>
+    <message>
+        <source>SASL login</source>
+        <translation>Đăng nhập SASL</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mật khẩu</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Chứng chỉ máy khách</translation>
+    </message>
+    <message>
+        <source>AWS credentials</source>
+        <translation>Thông tin xác thực AWS</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Owner only</source>
+        <translation>Chỉ chủ sở hữu</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Không rõ</translation>
+    </message>
+    <message>
+        <source>As the ACLs allow</source>
+        <translation>Theo ACL</translation>
+    </message>
+    <message>
+        <source>As the ACLs allow, and resources without ACLs</source>
+        <translation>Theo ACL, và tài nguyên không có ACL</translation>
+    </message>
+    <message>
+        <source>All, including ACLs and passwords</source>
+        <translation>Tất cả, kể cả ACL và mật khẩu</translation>
+    </message>
+    <message>
+        <source>As the IAM policies allow</source>
+        <translation>Theo chính sách IAM</translation>
+    </message>
+    <message>
+        <source>Read and change schemas</source>
+        <translation>Đọc và thay đổi schema</translation>
+    </message>
+    <message>
+        <source>Read metrics</source>
+        <translation>Đọc chỉ số</translation>
+    </message>
+    <message>
+        <source>All, including running code</source>
+        <translation>Tất cả, kể cả chạy mã</translation>
+    </message>
+    <message>
+        <source>Authentication can be bypassed through %1</source>
+        <translation>Có thể bỏ qua xác thực thông qua %1</translation>
+    </message>
+    <message>
+        <source>Disable the listeners without authentication.</source>
+        <translation>Hãy tắt các listener không có xác thực.</translation>
+    </message>
+    <message>
+        <source>OAUTHBEARER accepts unsigned tokens</source>
+        <translation>OAUTHBEARER chấp nhận token không có chữ ký</translation>
+    </message>
+    <message>
+        <source>Any client can log in as any user. Set sasl.oauthbearer.jwks.endpoint.url.</source>
+        <translation>Mọi máy khách đều có thể đăng nhập dưới tên bất kỳ. Hãy đặt sasl.oauthbearer.jwks.endpoint.url.</translation>
+    </message>
+    <message>
+        <source>The brokers advertise addresses that are not their own</source>
+        <translation>Các broker quảng bá địa chỉ không phải của mình</translation>
+    </message>
+    <message>
+        <source>Clients send their records to %1, which may be another cluster. Check the advertised listeners.</source>
+        <translation>Máy khách gửi bản ghi đến %1, nơi có thể là một cụm khác. Hãy kiểm tra các listener được quảng bá.</translation>
+    </message>
+    <message>
+        <source>Access may be wider than in the previous run</source>
+        <translation>Quyền truy cập có thể rộng hơn lần chạy trước</translation>
+    </message>
+    <message>
+        <source>Check these changed settings: %1.</source>
+        <translation>Hãy kiểm tra các thiết lập đã thay đổi: %1.</translation>
+    </message>
+    <message>
+        <source>The settings of the previous run are lost</source>
+        <translation>Thiết lập của lần chạy trước đã mất</translation>
+    </message>
+    <message>
+        <source>Check the listeners, the network rules and the default of ACLs.</source>
+        <translation>Hãy kiểm tra listener, quy tắc mạng và mặc định của ACL.</translation>
+    </message>
+</context>
+<context>
     <name>ui::AccessMatrix</name>
     <message>
         <source>denied</source>
@@ -13505,6 +13679,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::Problems</name>
     <message>
+        <source>Show access</source>
+        <translation>Xem quyền truy cập</translation>
+    </message>
+    <message>
         <source>Show it</source>
         <translation>Xem</translation>
     </message>
@@ -17499,8 +17677,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Bị từ chối</translation>
     </message>
     <message>
-        <source>Any local client can connect without authentication</source>
-        <translation>Mọi máy khách cục bộ kết nối được mà không cần xác thực</translation>
+        <source>Access</source>
+        <translation>Truy cập</translation>
     </message>
     <message>
         <source>Listeners: %1</source>

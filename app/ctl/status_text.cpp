@@ -1,5 +1,6 @@
 #include "app/ctl/status_text.h"
 
+#include "api/access/access_text.h"
 #include "api/json_names.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -164,6 +165,8 @@ std::string problem_text(const api::Problem& problem, const api::ClusterRow& clu
         return fmt::format("The volume of broker {0} is full, so its partitions refuse writes. Run 'broker "
                            "resize {0} --storage-gib N', shorten the retention, or delete records.\n",
                            problem.node->id);
+    case ProblemKind::access_warning:
+        return "Warning: " + printable(problem.detail) + '\n';
     case ProblemKind::key_disabled:
         return fmt::format("Key {} is disabled: nodes with files encrypted by it cannot restart.\n",
                            problem.total);
@@ -223,6 +226,16 @@ std::string partitions_text(const api::RowStore& rows) {
     return out;
 }
 
+std::string access_text(const api::ClusterRow& cluster) {
+    const api::Access access = api::access_of(cluster);
+    if (!access.is_known) return "Access: unknown. Kafka's APIs do not show who can reach this cluster.\n";
+
+    std::string out;
+    for (const api::EntryPoint& entry : access.entry_points)
+        out += "  " + printable(api::entry_point_text(entry)) + '\n';
+    return out.empty() ? out : "Access\n" + out;
+}
+
 /// Returns the connection's settings, such as "Kafka 3.9 with KRaft, SASL_SSL (PLAIN), read-only".
 std::string connection_text(const api::ExternalRow& row) {
     return fmt::format("  Kafka{} with {}, {}{}, {}{}\n",
@@ -269,7 +282,8 @@ std::string external_status_text(const ClusterStatus& status, bool lists_partiti
     std::string out =
         printable(fmt::format("{}  {}  {}", external.context.empty() ? cluster.cluster_id : external.context,
                               enum_words(status.summary.verdict), cluster.bootstrap));
-    out += '\n' + connection_text(external) + racks_text(status.rows) + quorum_text(status.rows);
+    out += '\n' + connection_text(external) + access_text(cluster) + racks_text(status.rows) +
+           quorum_text(status.rows);
     out += online_brokers_text(status) + '\n' + counts_text(status);
     if (lists_partitions) out += partitions_text(status.rows);
     for (const api::Problem& problem : status.problems) out += problem_text(problem, cluster);
@@ -354,6 +368,7 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
     if (cluster.state == api::ClusterState::running) state += ", " + enum_words(status.summary.verdict);
     std::string out =
         fmt::format("{}  {}  {}\n{}", cluster.name, state, cluster.bootstrap, endpoints_text(cluster));
+    out += access_text(cluster);
     for (const auto& [key, az] : rows.azs) out += az_text(rows, az);
     out +=
         fmt::format("{}, {} of {} running{}\n", online_brokers_text(status), status.summary.controllers_alive,

@@ -18,6 +18,13 @@ BOOST_DESCRIBE_ENUM(QuorumRole, unknown, unattached, prospective, candidate, vot
                     resigned)
 BOOST_DESCRIBE_ENUM(FaultKind, node_killed, node_stopped, node_frozen, az_cut, link, disk_slow, disk_full,
                     power_lost, rule, remote_store_slow, remote_store_unavailable, volume_lost)
+BOOST_DESCRIBE_ENUM(ListenerReach, machine, containers, network)
+BOOST_DESCRIBE_ENUM(Authentication, unknown, none, unsigned_token, sasl, password, certificate, iam, token,
+                    owner)
+BOOST_DESCRIBE_ENUM(Rights, unknown, nothing, acls, unprotected, everything, iam_policies, schemas, metrics,
+                    owner)
+BOOST_DESCRIBE_ENUM(AccessWarningKind, authentication_bypassed, unsigned_tokens, advertised_elsewhere,
+                    widened, settings_lost)
 BOOST_DESCRIBE_ENUM(RecoveryStep, detected, replacing, catching_up, recovered, failed)
 BOOST_DESCRIBE_ENUM(StateReason, unknown, started, session_expired, connection_lost, shutting_down, caught_up,
                     disk_full)
@@ -50,7 +57,7 @@ BOOST_DESCRIBE_ENUM(ProblemKind, client_unhealthy, az_cut, link_impaired, broker
                     volume_full, remote_store_failing, remote_store_slow, remote_segment_damaged,
                     partitions_offline, writes_refused, writes_wait, under_replicated, at_min_isr,
                     records_lost, records_truncated, coordinator_damaged, log_unreadable, hanging_transaction,
-                    restart_due, key_disabled, certificate_expired, certificate_misplaced,
+                    restart_due, access_warning, key_disabled, certificate_expired, certificate_misplaced,
                     certificate_expires, service_unavailable, service_jobs_failing, machine_overloaded)
 BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, running, failed)
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,

@@ -153,7 +153,7 @@ class Container(ContainerCase):
             self.assertEqual(advertised(f'{CONTAINER}:10201'), [f'localhost:1020{broker}' for broker in (1, 2, 3)])
             request = urllib.request.Request(f'http://{CONTAINER}:8081/subjects', headers={'Host': 'kafka:8081'})
             self.assertEqual(json.load(urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request)), [])
-            self.assertIn('IAM policies do not apply', server.stderr())
+            self.assertIn('Authentication can be bypassed through plaintext', server.stderr())
             for host, first in ('localhost:4590', 'localhost:10801'), ('kafka:4590', f'{CONTAINER}:20801'):
                 kafka = aws.boto3.client('kafka', aws.REGION, endpoint_url=f'http://{CONTAINER}:4590', aws_access_key_id='riparium',
                                          aws_secret_access_key=TOKEN)
@@ -246,6 +246,7 @@ class CustomAdvertisedListeners(unittest.TestCase):
                                                        ConfigurationInfo=configuration('second', 'CLIENT://127.0.0.8:9200+{broker_id}'))
             account.active(arn)
             self.assertEqual(advertised(account.brokers(arn))[0], '127.0.0.8:9201')
+            until(lambda: 'not their own: 127.0.0.8:9201' in account.stderr(), 'the warning')
 
 
 def main():

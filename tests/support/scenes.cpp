@@ -441,6 +441,7 @@ void pressNamed(Fixture& f, const QString& tab, const char* button) {
 std::vector<Scene> securityScenes() {
     return {
         {"security", [](Fixture& f) { busyCluster(f).go(u"security"_s); }},
+        {"security-access", [](Fixture& f) { secured(f, u"access"_s); }},
         {"security-listeners", [](Fixture& f) { secured(f, u"listeners"_s); }},
         {"security-switched",
          [](Fixture& f) {

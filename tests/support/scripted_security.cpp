@@ -42,6 +42,7 @@ std::string bootstrap_at(const std::map<std::int32_t, api::BrokerRow>& brokers, 
 void ScriptedSession::publish_security_row() {
     api::SecurityRow& row = cluster_.security;
     row.listeners.clear();
+    row.access.emplace().authorization.emplace();
     const bool running = cluster_.state == api::ClusterState::running;
     for (const auto& [kind, port] :
          {std::pair{api::ListenerKind::plaintext, 9092}, std::pair{api::ListenerKind::tls, 9094},
@@ -51,6 +52,8 @@ void ScriptedSession::publish_security_row() {
         listener.kind = kind;
         listener.port = static_cast<std::uint16_t>(port);
         if (running && row.plan.is_open(kind)) listener.bootstrap = bootstrap_at(brokers_, port);
+        if (row.plan.is_open(kind))
+            row.access->listeners.push_back({kind, row.plan.reach, row.plan.certificate, {listener.port}});
     }
     feed_.put(cluster_);
 }

@@ -63,6 +63,8 @@ void encode_sample_values(const api::ResponseBody& response, api::RecordsRespons
 ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir)
     : layout_(std::move(layout)) {
     cluster_.name = layout_.name;
+    cluster_.security.access = {.listeners = {api::BoundListener()},
+                                .authorization = api::AuthorizationSummary()};
     cluster_.layout = layout_;
     cluster_.data_dir = std::move(data_dir);
     cluster_.capabilities = {.local_cluster = true,

@@ -153,7 +153,7 @@ private slots:
             return anchors;
         };
         const QStringList security = anchorsOfTabs(u"security"_s, {});
-        QCOMPARE(security.size(), 7);
+        QCOMPARE(security.size(), 8);
         QVERIFY(!security.contains(QString()));
         QCOMPARE(anchorsOfTabs(u"topic"_s, {u"orders"_s}),
                  QStringList({u"read-records"_s, u"inspect-a-topic"_s, u"configure-a-topic"_s,

@@ -100,7 +100,20 @@ private slots:
         }
         QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isEnabled());
         QVERIFY(rig.session->submitted.empty());
-        QCOMPARE(tabs->count(), 7);
+        QCOMPARE(tabs->count(), 8);
+    }
+    void the_access_tab_shows_unknown_and_then_a_bypass() {
+        SecurityPageFixture rig;
+        const ui::SecurityPage page(*rig.cluster);
+        const auto* tab = named<QWidget>(page, u"access"_s);
+        QVERIFY(showsText(*tab, u"Access is unknown"_s));
+
+        api::SecurityRow& row = rig.next();
+        row.plan.scram = true;
+        row.access.emplace().listeners = {{api::ListenerKind::plaintext}, {api::ListenerKind::scram}};
+        rig.drain();
+        QCOMPARE(tab->findChild<ui::TableCard*>()->count(), 2);
+        QVERIFY(showsText(*tab, u"bypassed through plaintext"_s));
     }
     void enabling_scram_also_enables_what_msk_requires() {
         SecurityPageFixture rig;
@@ -166,7 +179,7 @@ private slots:
         click(sidebar->viewport(),
               sidebar->visualItemRect(sidebar->findItems(u"Security"_s, Qt::MatchRecursive).at(0)));
         QTabBar* tabs = f.window().findChild<ui::SecurityPage*>()->findChild<QTabWidget*>()->tabBar();
-        click(tabs, tabs->tabRect(1));
+        click(tabs, tabs->tabRect(2));
         click(f.find<QPushButton>("addUser"));
         auto* dialog = f.window().findChild<ui::UserDialog*>();
         QVERIFY(QTest::qWaitForWindowActive(dialog));

@@ -165,7 +165,7 @@ private slots:
         ui::style::Theme& theme = ui::style::Theme::instance();
         theme.setMode(ui::style::Theme::Mode::light);
         ui::ClusterContext& cluster = f.openRunning();
-        cluster.go(u"security"_s);
+        cluster.go(u"security"_s, {u"listeners"_s});
         support::settle(f);
         cluster.go(u"quotas"_s);
         support::settle(f);

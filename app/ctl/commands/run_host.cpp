@@ -1,14 +1,18 @@
 // The process that hosts the cluster of `ripariumctl run`.
 
+#include "api/access/access.h"
+#include "api/access/access_text.h"
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/commands/run.h"
+#include "app/ctl/output.h"
 #include "base/json/members.h"
 #include "base/process/shutdown.h"
 #include "session/local/security/approval_scan.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <iostream>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -49,12 +53,19 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
     return {};
 }
 
+void print_access_warnings(const api::ClusterRow& cluster) {
+    for (const api::AccessWarning& warning : api::access_of(cluster).warnings)
+        std::cerr << "Warning: " << printable(api::access_warning_text(warning)) << '\n';
+}
+
 /// Returns the line for the other process.
 std::string prepare_for_command(ClusterRunner& runner, std::optional<ClusterAccount>& account,
                                 const TemporaryCluster& plan) {
     base::Result<> done = account ? account->open() : base::Result<>();
     if (done) done = provision(runner, plan);
     if (!done) return failure_line(done.error().detail);
+    const bool logs_warnings = plan.serve_options.level <= base::log::Level::warn;
+    if (!logs_warnings) print_access_warnings(runner.cluster());
     if (!account) return runner.ready_line();
     base::JsonObject line = account->ready_line(), environment = account->environment();
     done = add_trust_variables(runner.cluster(), environment);
@@ -101,6 +112,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         options.data_dir = plan.folder;
         options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
+        if (plan.aws) options.entry_points.push_back(aws_entry_point(api::ListenerReach::machine));
         options.resources = access_rules_of(plan.resources);
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)

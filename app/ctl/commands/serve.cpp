@@ -98,6 +98,8 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     arguments.options.applies_iam_section = true;
     ClusterAccountOptions& account = arguments.aws.emplace();
     if (!file.empty()) account.declared = *declared;
+    const auto reach = arguments.container ? api::ListenerReach::network : api::ListenerReach::machine;
+    arguments.options.entry_points.push_back(aws_entry_point(reach));
     if (!arguments.container) return {};
     if (arguments.container->token().empty())
         return Error(ErrorCategory::invalid_config,
@@ -106,9 +108,6 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     if (file.empty() && !call.has("--preset"))
         return Error(ErrorCategory::invalid_config,
                      "In a container, --aws needs a layout. Add --preset single, or a cluster file.");
-    if (arguments.serve_options.layout.listeners.allows_unauthenticated())
-        std::cerr << "Warning: IAM policies do not apply to the listeners without authentication. To close "
-                     "them, pass --listeners iam.\n";
     account.address = "0.0.0.0";
     account.published = arguments.options.published;
     account.port = gateway::AccountOptions::default_port;
@@ -239,7 +238,7 @@ Commands serve_commands() {
         {section::clusters, "serve", "[FILE]", "Run a cluster in the foreground", Target::no_cluster, serve,
          with_feature_options({{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
           {"--data-dir", "DIR", "Persist the cluster's data, configs, brokers and addresses in DIR. Without FILE or --preset, restart the cluster stored there"},
-          {"--container", "", "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. With RIPARIUM_TOKEN, accept `attach` on port 9099"},
+          {"--container", "", "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. With authentication, open plaintext only if it is named. With RIPARIUM_TOKEN, accept `attach` on port 9099"},
           {"--aws", "", "Start an AWS endpoint that enforces IAM, and open the IAM listener. A cluster file with an iam section implies it"},
           {"--metrics", "", "Open Prometheus ports 11001 and 11002 on every broker for this run; `metrics open` makes it permanent"},
           {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"}},

@@ -1,5 +1,7 @@
 #include "api/analysis/problems.h"
 
+#include "api/access/access.h"
+#include "api/access/access_text.h"
 #include "api/analysis/figures.h"
 #include "api/analysis/internal.h"
 
@@ -288,6 +290,12 @@ void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem
                                 .total = static_cast<std::int32_t>(key.id)});
 }
 
+void add_access_problems(const ClusterRow& cluster, std::vector<Problem>& problems) {
+    for (const AccessWarning& warning : access_of(cluster).warnings)
+        problems.push_back(
+            {.kind = ProblemKind::access_warning, .detail = access_warning_text(warning), .access = warning});
+}
+
 void add_service_problems(const ServiceStatus& service, std::vector<Problem>& problems) {
     if (service.state == ServiceState::failed || service.state == ServiceState::not_installed)
         problems.push_back(
@@ -382,6 +390,7 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
         problems.push_back(
             {.kind = ProblemKind::machine_overloaded, .severity = Severity::info, .total = percent});
     add_certificates(rows.cluster.security, problems);
+    add_access_problems(rows.cluster, problems);
     for (Problem& problem : problems) {
         problem.planned = is_planned(rows, problem);
         if (problem.planned) problem.severity = Severity::info;

@@ -40,6 +40,7 @@ enum class ProblemKind {
     log_unreadable,         ///< Consumers are blocked by unreadable data in `partitions`.
     hanging_transaction,    ///< read_committed consumers are blocked in `partitions`.
     restart_due,            ///< A rolling change was interrupted; `total` nodes have the old settings.
+    access_warning,         ///< `access`, `detail`
     key_disabled,           ///< A node with a file encrypted by key `total` could not restart.
     certificate_expired,    ///< Expired at `since_ms`: the certificate imported for `node`, or else the CA.
     certificate_misplaced,  ///< The certificate imported for `node` lacks the node's address.
@@ -87,6 +88,7 @@ struct Problem {
     std::string detail;                ///< The engine's error message.
     std::string service;               ///< A ServiceStatus::id.
     std::optional<Client> client;
+    std::optional<AccessWarning> access;
     bool planned = false; ///< A rolling restart explains it, so it is only a notice.
 };
 

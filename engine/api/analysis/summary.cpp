@@ -24,6 +24,7 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::records_lost;
     case ProblemKind::service_unavailable:
     case ProblemKind::service_jobs_failing:
+    case ProblemKind::access_warning:
         return Verdict::healthy; // The verdict is about the brokers and their data.
     default:
         return problem.severity == Severity::info ? Verdict::healthy : Verdict::at_risk;

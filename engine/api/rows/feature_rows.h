@@ -22,6 +22,7 @@ struct ServiceStatus {
     std::optional<ServiceState> state{};
     std::string url{};
     std::vector<std::string> other_urls{};
+    bool owner_only = false;                      ///< Its URLs admit only processes of the cluster's owner.
     std::string problem{};                        ///< The cause and the next step.
     std::int64_t memory_bytes = 0;                ///< Resident memory of its processes.
     std::map<std::string, std::int32_t> counts{}; ///< By their keys in JSON.

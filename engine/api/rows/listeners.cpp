@@ -27,6 +27,10 @@ bool ListenerPlan::allows_unauthenticated() const {
     return plaintext || (tls && certificate != ClientCertificate::required);
 }
 
+bool ListenerPlan::authenticates() const {
+    return scram || iam || sasl_plaintext || (tls && certificate != ClientCertificate::none);
+}
+
 bool ListenerPlan::is_open(ListenerKind kind) const {
     switch (kind) {
     case ListenerKind::plaintext:

@@ -51,6 +51,8 @@ struct ListenerPlan {
     bool is_public(ListenerKind kind) const;
     /// Whether a client can connect without authenticating (MSK's `unauthenticated.enabled`).
     bool allows_unauthenticated() const;
+    /// Whether some listener authenticates its clients.
+    bool authenticates() const;
     bool is_open(ListenerKind kind) const;
     void open(ListenerKind kind, bool open);
     bool operator==(const ListenerPlan&) const = default;

@@ -2,6 +2,7 @@
 // The row of features/schema_registry. It is here because client configurations and documents name the
 // registry. Values only; any thread.
 
+#include "api/rows/access.h"
 #include "api/rows/feature_rows.h"
 
 namespace api {
@@ -20,6 +21,8 @@ struct SchemaRegistryRow {
     std::string problem;     ///< Why the registry is unavailable or at risk, and the next step.
     /// Changes with every write to a local registry, so that cached schemas can be dropped.
     std::int64_t revision = 0;
+    /// What the open listeners of a local registry require. It lags `basic_auth` during a rolling restart.
+    Authentication authentication = Authentication::unknown;
 
     ServiceStatus status() const {
         return {

@@ -1,6 +1,7 @@
 #pragma once
 // The security state of a cluster, and Kafka ACLs. Values only; any thread.
 
+#include "api/rows/access.h"
 #include "api/rows/listeners.h"
 
 #include <compare>
@@ -85,6 +86,7 @@ struct SecurityRow {
     std::vector<CertificateIssue> certificate_issues; ///< Only set while the cluster runs.
     std::vector<std::string> security_groups; ///< The IDs of the EC2 security groups that filter clients.
     std::vector<std::string> ingress_rules;   ///< Their rules, such as "sg-1:9098" or "10.0.0.0/16".
+    std::optional<AccessFacts> access;        ///< Unset if unknown.
 };
 
 // ---- ACLs, with Kafka's numeric codes

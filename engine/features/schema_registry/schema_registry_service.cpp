@@ -222,6 +222,8 @@ void SchemaRegistryService::update_row() {
     if (!access_.published_hosts.empty() && listeners_.size() > 1)
         row.other_urls.push_back(fmt::format("{}://{}:{}", access_.tls ? "https" : "http",
                                              access_.published_hosts.front(), default_port));
+    row.authentication = access_.users ? api::Authentication::password : api::Authentication::none;
+    if (accepts_only_certificates(plan_)) row.authentication = api::Authentication::certificate;
     row.problem = current_problem();
     row.revision = server_->store().status().revision;
 }

@@ -96,13 +96,6 @@ void Logins::configure() {
     rules_.mechanisms = enabled_sasl_mechanisms(layers);
     rules_.max_session = ms("connections.max.reauth.ms");
     jwks_url_ = text_setting("sasl.oauthbearer.jwks.endpoint.url", layers);
-    const bool unsigned_tokens =
-        jwks_url_.empty() && std::ranges::count(rules_.mechanisms, security::oauthbearer) > 0;
-    if (unsigned_tokens && !accepts_unsigned_tokens_)
-        base::log::warn("security",
-                        "OAUTHBEARER accepts unsigned tokens, so any client can log in as any user. "
-                        "Set sasl.oauthbearer.jwks.endpoint.url to require signed tokens.");
-    accepts_unsigned_tokens_ = unsigned_tokens;
     rules_.tokens.user_claim = text_setting("sasl.oauthbearer.sub.claim.name", layers);
     rules_.tokens.issuer = text_setting("sasl.oauthbearer.expected.issuer", layers);
     rules_.tokens.audiences.clear();

@@ -64,7 +64,6 @@ private:
     security::LoginRules rules_;
     std::string jwks_url_;                   ///< If empty, unsigned tokens are accepted (for development).
     base::Duration initial_failure_delay_{}; ///< connection.failed.authentication.delay.ms
-    bool accepts_unsigned_tokens_ = false;
     security::FailedLogins failed_logins_;
     metadata::TokenHmacFunction token_secret_of_; ///< Empty if delegation tokens are disabled.
     /// Cached credentials of tokens in use. Deriving one is as slow as hashing a password.

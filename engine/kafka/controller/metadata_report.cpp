@@ -3,6 +3,7 @@
 #include "api/analysis/ineffective_configs.h"
 #include "base/log.h"
 #include "base/secrets/secrets.h"
+#include "kafka/controller/authorization_summary.h"
 #include "kafka/controller/controller.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/partition_change.h"
@@ -138,7 +139,10 @@ void Controller::report_metadata(bool all) {
         const auto why = fenced.find(id);
         report.brokers.push_back(describe(registered, why == fenced.end() ? nullptr : &why->second));
     }
-    if (!report.topics.empty() || !report.gone.empty() || !report.brokers.empty() || !report.users.empty())
+    if (all || delta.security_changed || !report.brokers.empty() || !delta.changed_configs.empty())
+        report.authorization = summarize_authorization(image, config_.settings);
+    if (report.authorization || !report.topics.empty() || !report.gone.empty() || !report.brokers.empty() ||
+        !report.users.empty())
         services_.observer.metadata(report);
     if (silent) return;
     publish_reassignments(delta);

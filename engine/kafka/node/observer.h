@@ -135,7 +135,8 @@ struct MetadataReport {
     std::vector<BrokerStatusReport> brokers;
     /// The SCRAM users that have changed. A deleted user has no credentials.
     std::map<std::string, security::ScramCredentials> users;
-    bool has_all_users = false; ///< `users` replaces all earlier reports.
+    bool has_all_users = false;                             ///< `users` replaces all earlier reports.
+    std::optional<api::AuthorizationSummary> authorization; ///< Set if it may have changed.
 };
 
 struct ControllerReport {

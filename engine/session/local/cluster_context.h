@@ -54,7 +54,7 @@ struct ClusterContext {
     EncryptedDisk encrypted_disk{posix_disk}; ///< Passes data through until the cluster is unlocked.
     storage::FaultDisk fault_disk{encrypted_disk};
     DataDir data_dir{fault_disk, options.data_dir};
-    TopologyStore topology_store{encrypted_disk, options.document};
+    TopologyStore topology_store{encrypted_disk, options.document, options.adapt_defaults};
 
     api::Feed feed;
     ClusterStateAggregator state{feed, clock};

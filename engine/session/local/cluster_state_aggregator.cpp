@@ -605,6 +605,7 @@ void ClusterStateAggregator::metadata(const node::MetadataReport& report) {
     std::vector<StateChange> changes;
     {
         const std::lock_guard lock(mutex_);
+        if (report.authorization) authorization_ = report.authorization;
         if (report.has_all_users) users_.clear();
         for (const auto& [name, credentials] : report.users) {
             users_.erase(name);

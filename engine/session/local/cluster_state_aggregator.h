@@ -59,6 +59,11 @@ public:
     std::optional<api::GroupRow> group_row(const std::string& id) const;
     /// Empty for an unknown user. They never become part of a row.
     security::ScramCredentials scram_credentials(const std::string& user) const;
+    /// The last report of an active controller.
+    std::optional<api::AuthorizationSummary> authorization() const {
+        const std::lock_guard lock(mutex_);
+        return authorization_;
+    }
     /// Partitions with a replica on the broker.
     std::size_t replica_count_on(base::BrokerId broker) const;
 
@@ -165,6 +170,7 @@ private:
     std::map<api::LinkKey, api::LinkRow> links_;
     std::map<std::string, api::GroupRow> groups_;
     std::map<std::string, security::ScramCredentials> users_;
+    std::optional<api::AuthorizationSummary> authorization_;
     RecentEvents events_;
 };
 

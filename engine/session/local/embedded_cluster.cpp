@@ -4,6 +4,7 @@
 #include "session/local/extension.h"
 #include "session/local/feature_host.h"
 #include "session/local/lifecycle.h"
+#include "session/local/services/access_service.h"
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
@@ -34,7 +35,7 @@ struct EmbeddedCluster::Services {
                             &log_cleanup,    &topology,        &restarts, &static_config,
                             &tiered_storage, &remote_segments, &workload, &default_port};
         for (const Extension& extension : base::extensions<Extension>()) extension.add_services(features);
-        cluster.services.insert(cluster.services.end(), {&history, &ipc});
+        cluster.services.insert(cluster.services.end(), {&access, &history, &ipc});
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -67,6 +68,7 @@ struct EmbeddedCluster::Services {
     RemoteSegmentsService remote_segments{cluster};
     WorkloadService workload{cluster, security};
     DefaultPortService default_port{cluster};
+    AccessService access{cluster};
     FeatureHost features{{cluster, approvals, account, security, local_admin}};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 

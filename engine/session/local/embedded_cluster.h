@@ -55,6 +55,11 @@ struct EmbeddedOptions {
     bool applies_iam_section = false;
     /// Applied at each start like those of a document, if there is no document. May be null.
     std::shared_ptr<const api::ClusterResources> resources{};
+    /// An optional callback that changes the defaults of the document or the preset. Unlike
+    /// `override_layout`, it yields to settings that were made at run time. Called on any thread.
+    std::function<void(api::ClusterLayout&)> adapt_defaults{};
+    /// The ways into the cluster that the caller opens. They are only reported.
+    std::vector<api::EntryPoint> entry_points{};
 };
 
 class EmbeddedCluster final : public api::Session {

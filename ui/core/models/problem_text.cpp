@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/access_text.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
@@ -279,6 +280,11 @@ void describeCorruptLog(const api::Problem& problem, ProblemText& out) {
     out.links.push_back(showPartitionsLink(problem));
 }
 
+ProblemText accessProblemText(const api::AccessWarning& warning) {
+    const AccessWarningText text = accessWarningText(warning);
+    return {text.title, text.detail, {{Problems::tr("Show access"), Remedy::access, {}}}};
+}
+
 void describeOverload(const api::Problem& problem, ProblemText& out) {
     out.title = Problems::tr("The machine is overloaded");
     out.detail =
@@ -493,6 +499,8 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::machine_overloaded:
         describeOverload(problem, out);
         break;
+    case ProblemKind::access_warning:
+        return accessProblemText(*problem.access);
     case ProblemKind::key_disabled:
         out.title = Problems::tr("Key %1 is disabled").arg(problem.total);
         out.detail = Problems::tr("nodes with files encrypted by this key cannot restart");

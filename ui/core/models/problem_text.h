@@ -21,6 +21,7 @@ enum class Remedy {
     dismiss, ///< Submits DismissLosses.
     restart, ///< Restarts the nodes that still use an old configuration.
     keys,    ///< Opens the Encryption at rest tab.
+    access,  ///< Opens the Access tab.
     certificates,
     transactions,
     service,      ///< Opens the page of Problem::service.

@@ -127,6 +127,9 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::transactions:
         cluster.go(u"transactions"_s, {});
         return;
+    case Remedy::access:
+        cluster.go(u"security"_s, {u"access"_s});
+        return;
     case Remedy::keys:
         cluster.go(u"security"_s, {u"keys"_s});
         return;

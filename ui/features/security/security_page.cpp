@@ -1,6 +1,5 @@
 #include "ui/features/security/security_page.h"
 
-#include "api/analysis/published_ports.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/dialogs.h"
@@ -12,6 +11,7 @@
 #include "ui/features/security/keys_tab.h"
 #include "ui/features/security/listeners_tab.h"
 #include "ui/features/security/network_tab.h"
+#include "ui/features/security/overview/access_tab.h"
 #include "ui/features/security/users_tab.h"
 
 namespace ui {
@@ -26,6 +26,8 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
         tab->setObjectName(name);
         tabs_->addTab(tab, words);
     };
+    auto* access = new AccessTab(cluster, tabs_);
+    add(access, u"access"_s, tr("Access"));
     add(listeners_ = new ListenersTab(cluster, tabs_), u"listeners"_s, tr("Listeners"));
     add(users_ = new UsersTab(cluster, tabs_), u"users"_s, tr("Users"));
     add(certificates_ = new CertificatesTab(cluster, tabs_), u"certificates"_s, tr("Certificates"));
@@ -37,7 +39,7 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
         // The other tabs manage the brokers' own files, which Kafka's APIs do not reach.
         tabs_->setCurrentWidget(users_);
         for (int tab = 0; tab < tabs_->count(); ++tab)
-            if (tabs_->widget(tab) != users_ && tabs_->widget(tab) != acls_) tabs_->setTabVisible(tab, false);
+            tabs_->setTabVisible(tab, QWidgetList{access, users_, acls_}.contains(tabs_->widget(tab)));
     }
     beginPage(this, tr("Security"), {summary_}, {})->addWidget(tabs_, 1);
     connect(deniedRequests_, &DeniedRequestsTab::quickFixRequested, this, &SecurityPage::applyQuickFix);
@@ -71,11 +73,7 @@ void SecurityPage::refresh() {
                 return it.kind == kind && !it.bootstrap.empty();
             }))
             open << listenerTitle(kind);
-    const QString summary =
-        row.plan == api::ListenerPlan{} && !row.network_rules && !api::has_published_ports(row)
-            ? tr("Any local client can connect without authentication")
-            : tr("Listeners: %1").arg(open.join(u", "_s));
-    summary_->setText(summary);
+    summary_->setText(tr("Listeners: %1").arg(open.join(u", "_s)));
     const int refused = deniedRequests_->count();
     tabs_->setTabText(tabs_->indexOf(deniedRequests_),
                       refused > 0 ? tr("Denied %1").arg(format::number(refused)) : tr("Denied"));

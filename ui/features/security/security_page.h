@@ -21,8 +21,8 @@ class SecurityPage : public Page {
 public:
     explicit SecurityPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    /// {} or {tab}: "listeners", "users", "certificates", "rules", "network", "keys", "refusals". A client ID
-    /// may follow the last.
+    /// {} or {tab}: "access", "listeners", "users", "certificates", "rules", "network", "keys", "refusals". A
+    /// client ID may follow the last.
     void open(const QStringList& path) override;
     QStringList crumbs(const QStringList&) const override { return {}; }
     bool find() override;

@@ -11,11 +11,15 @@
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/topology/document.h"
+#include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_list.h"
 
 #include <fmt/format.h>
 #include <fstream>
+#include <future>
 #include <iostream>
+#include <thread>
 #include <unistd.h>
 
 namespace ctl {
@@ -56,6 +60,58 @@ base::Result<local::ContainerConfig> read_environment(bool has_layout) {
     return local::read_container_config(inputs);
 }
 
+/// Returns false if DNS does not answer in time, because that must not delay the start.
+bool resolves_to_this_container(const std::string& host) {
+    std::packaged_task<bool()> lookup([host] { return !net::own_addresses_of(host).empty(); });
+    std::future<bool> result = lookup.get_future();
+
+    // The thread may outlive this call, and must not receive the signals that stop the cluster.
+    sigset_t all, before;
+    sigfillset(&all);
+    pthread_sigmask(SIG_SETMASK, &all, &before);
+    std::thread(std::move(lookup)).detach();
+    pthread_sigmask(SIG_SETMASK, &before, nullptr);
+
+    return result.wait_for(std::chrono::seconds(1)) == std::future_status::ready && result.get();
+}
+
+/// A container cannot see the host's port mappings, so any port of localhost counts as its own.
+void mark_own_advertised_addresses(local::ContainerConfig& config) {
+    std::map<std::string, bool> is_own_host;
+    for (local::PublishedListener& listener : config.listeners) {
+        const std::string host = listener.advertised.host_of(config.broker_id);
+        listener.advertises_own_address = host == "localhost" || host == "127.0.0.1";
+        if (listener.advertises_own_address || listener.advertised.port != listener.bound.port) continue;
+
+        if (!is_own_host.contains(host)) is_own_host[host] = resolves_to_this_container(host);
+        listener.advertises_own_address = is_own_host[host];
+    }
+}
+
+/// A container publishes every open listener, so authentication turns off the default of plaintext.
+/// --listeners and Kafka's variables apply afterwards, and can open it.
+struct ContainerDefaults {
+    bool file_names_plaintext = false;
+    bool opens_iam = false;
+    std::optional<api::ClientCertificate> certificate;
+
+    void operator()(api::ClusterLayout& layout) const {
+        if (file_names_plaintext) return;
+        if (opens_iam) layout.listeners.iam = true;
+
+        api::ListenerPlan effective = layout.listeners;
+        effective.certificate = certificate.value_or(effective.certificate);
+        if (effective.authenticates()) layout.listeners.plaintext = false;
+    }
+};
+
+bool file_names_plaintext(const Invocation& call) {
+    if (call.arguments.empty()) return false;
+
+    const auto text = local::read_document_text(call.arguments[0]);
+    return text && local::named_keys(*text).contains("listeners.plaintext");
+}
+
 } // namespace
 
 base::Result<std::string> read_token() {
@@ -94,7 +150,13 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     // A volume can hold other files, such as lost+found.
     if (options.data_dir.empty()) options.data_dir = std::filesystem::path(config_.log_dir) / "riparium";
     data_dir_ = options.data_dir;
+    mark_own_advertised_addresses(config_);
     options.published = config_.listeners;
+    options.adapt_defaults =
+        ContainerDefaults{file_names_plaintext(call), call.has("--aws"), config_.certificate};
+    if (!token_.empty())
+        options.entry_points.push_back(
+            {"attach", api::ListenerReach::network, api::Authentication::token, api::Rights::owner});
     options.cluster_id = config_.cluster_id;
     options.default_port = local::DefaultPortPolicy::never;
     if (auto usable = prepare_volume(); !usable) return usable;
@@ -185,6 +247,7 @@ void ContainerMode::apply(api::ClusterLayout& layout) const {
 base::Result<> ContainerMode::update_users(const api::ClusterLayout& layout, local::EmbeddedOptions options) {
     if (removed_users_.empty() && config_.passwords.empty()) return {};
     options.published.clear();
+    options.entry_points.clear();
     ClusterRunner runner(layout, options);
     if (auto started = runner.execute(api::StartCluster{}); !started) return started;
     for (const std::string& user : std::exchange(removed_users_, {}))
@@ -207,7 +270,7 @@ base::Result<> ContainerMode::on_ready(const ClusterRunner& runner) {
         remote_access_ = std::move(*opened);
     }
     const std::int32_t broker = runner.first_broker_id();
-    for (const auto& [kind, bound, advertised, addresses] : config_.listeners)
+    for (const auto& [kind, bound, advertised, addresses, is_own] : config_.listeners)
         if (runner.cluster().security.plan.is_open(kind))
             base::log::info("app", "{} listens on port {}, and advertises {}:{}", bound.name,
                             bound.port_of(broker), advertised.host_of(broker), advertised.port_of(broker));

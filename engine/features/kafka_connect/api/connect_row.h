@@ -26,6 +26,7 @@ struct ConnectRow {
                 .state = state,
                 .url = url,
                 .other_urls = other_urls,
+                .owner_only = true,
                 .problem = problem,
                 .memory_bytes = memory_bytes,
                 .counts = {{"connect_workers", workers}, {"connectors", connectors}},

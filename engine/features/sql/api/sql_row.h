@@ -27,6 +27,7 @@ struct SqlRow {
                 .state = state,
                 .url = url,
                 .other_urls = other_urls,
+                .owner_only = true,
                 .problem = problem,
                 .memory_bytes = memory_bytes,
                 .counts = {{"sql_servers", servers}},

@@ -355,6 +355,7 @@ json::object status_json(const api::RowStore& rows, bool lists_partitions, std::
     add_member(status, "cluster", rows.cluster);
     add_member(status, "health", summary.verdict);
     add_member(status, "problems", problems);
+    status["access"] = access_json(api::access_of(rows.cluster));
     status["azs"] = rows_json(rows.azs);
     status["brokers"] = nodes_json(rows, api::NodeKind::broker, rows.brokers);
     status["controllers"] = nodes_json(rows, api::NodeKind::controller, rows.controllers);

@@ -1,5 +1,6 @@
 #include "session/local/control/security_json.h"
 
+#include "api/access/access_text.h"
 #include "api/acl_text.h"
 #include "api/json_names.h"
 
@@ -23,6 +24,17 @@ json::object json_of(const api::Acl& acl) {
             {"host", acl.host},
             {"operation", api::kafka_name(acl.operation)},
             {"permission", acl.allow ? "ALLOW" : "DENY"}};
+}
+
+json::object json_of(const api::EntryPoint& entry) {
+    json::object object{{"name", entry.name},
+                        {"reach", json_name(entry.reach)},
+                        {"authentication", json_name(entry.authentication)},
+                        {"rights", json_name(entry.rights)},
+                        {"blocked", entry.is_blocked()}};
+    if (entry.firewall) object["firewall"] = json::value_from(*entry.firewall);
+    if (entry.security_groups) object["security_groups"] = json::value_from(*entry.security_groups);
+    return object;
 }
 
 template <class Decision>
@@ -79,6 +91,20 @@ void add_listeners_json(json::object& into, const api::SecurityRow& row) {
         if (!open.empty()) into[is_public ? "public_listeners" : "listeners"] = std::move(open);
     }
     if (!row.authority_file.empty()) into["ca"] = row.authority_file;
+}
+
+json::object access_json(const api::Access& access) {
+    if (!access.is_known) return {{"known", false}};
+
+    json::array entry_points;
+    for (const api::EntryPoint& entry : access.entry_points) entry_points.push_back(json_of(entry));
+
+    json::array warnings;
+    for (const api::AccessWarning& warning : access.warnings)
+        warnings.push_back(
+            {{"kind", json_name(warning.kind)}, {"message", api::access_warning_text(warning)}});
+
+    return {{"known", true}, {"entry_points", std::move(entry_points)}, {"warnings", std::move(warnings)}};
 }
 
 } // namespace local

@@ -1,6 +1,7 @@
 #pragma once
 // Converts security events and listeners to the JSON that `ripariumctl` prints. Pure functions.
 
+#include "api/access/access.h"
 #include "api/events/security_events.h"
 #include "api/rows/security.h"
 
@@ -18,5 +19,8 @@ boost::json::object grant_json(const api::AccessGranted& grant);
 std::vector<std::pair<std::string, std::string>> open_listeners(const api::SecurityRow& row, bool is_public);
 /// Adds them as "listeners":{"plaintext":"127.10.1.1:9092,...",...}, and "public_listeners" and "ca" if set.
 void add_listeners_json(boost::json::object& into, const api::SecurityRow& row);
+
+/// Returns {"known":true,"entry_points":[...],"warnings":[...]}, or only {"known":false}.
+boost::json::object access_json(const api::Access& access);
 
 } // namespace local

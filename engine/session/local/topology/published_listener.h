@@ -12,6 +12,7 @@ struct PublishedListener {
         api::ListenerKind::plaintext; ///< It is open while the cluster has this listener.
     metadata::ListenerAddress bound, advertised;
     std::vector<std::string> addresses{}; ///< The numeric addresses that the host of `bound` stands for.
+    bool advertises_own_address = false;  ///< `advertised` is this container, or a port of localhost.
 };
 
 } // namespace local

@@ -1,0 +1,125 @@
+#include "session/local/services/access_service.h"
+
+#include "api/access/access.h"
+#include "api/access/access_text.h"
+#include "base/log.h"
+#include "io/net/tls/tls.h"
+#include "kafka/node/refusals.h"
+#include "session/local/topology/layout_merge.h"
+
+#include <algorithm>
+
+namespace local {
+namespace {
+
+void add_bound_listener(std::vector<api::BoundListener>& all, const node::Listener& listener,
+                        api::ListenerReach public_reach) {
+    api::BoundListener bound{.kind = node::listener_kind(listener.name),
+                             .security_group_port = listener.security_group_port};
+    if (!listener.endpoint.host.starts_with("127.")) bound.reach = public_reach;
+    if (listener.tls) bound.certificate = static_cast<api::ClientCertificate>(listener.tls->client_auth());
+
+    auto same = std::ranges::find_if(all, [&](const api::BoundListener& known) {
+        return known.kind == bound.kind && known.reach == bound.reach &&
+               known.certificate == bound.certificate;
+    });
+    if (same == all.end()) same = all.insert(same, bound);
+    if (std::ranges::count(same->ports, listener.endpoint.port) == 0)
+        same->ports.push_back(listener.endpoint.port);
+}
+
+/// It looks at the address that the broker registers, so it does not matter which setting chose it.
+bool advertises_foreign_address(const node::Listener& listener, std::int32_t broker,
+                                const std::vector<PublishedListener>& published) {
+    if (listener.client_endpoint() == listener.endpoint) return false;
+
+    return std::ranges::none_of(published, [&](const PublishedListener& it) {
+        const net::Endpoint advertised(it.advertised.host_of(broker), it.advertised.port_of(broker));
+        return it.advertises_own_address && advertised == listener.client_endpoint();
+    });
+}
+
+} // namespace
+
+base::Result<> AccessService::prepare() {
+    logged_.clear();
+
+    const auto& previous = cluster_.topology_store.previous_run().layout;
+    widened_at_start_ = previous ? widened_keys(*previous, cluster_.layout) : std::vector<std::string>();
+    update_row();
+    return {};
+}
+
+void AccessService::tick() {
+    api::AccessFacts& facts = *cluster_.row.security.access;
+    const api::AccessFacts before = facts;
+    read_rules(facts);
+    if (facts != before) cluster_.publish_row();
+
+    log_changes();
+}
+
+void AccessService::update_row() {
+    api::AccessFacts& facts = cluster_.row.security.access.emplace();
+    facts.process_entry_points = cluster_.options.entry_points;
+    read_rules(facts);
+
+    const bool is_for_containers = cluster_.layout.listeners.reach == api::ListenerReach::containers;
+    std::set<std::string> foreign;
+    for (const node::Config& broker : cluster_.active_broker_configs())
+        for (const node::Listener& listener : broker.listeners) {
+            if (listener.name == node::nodes_listener) continue;
+
+            const bool is_on_bridge = is_for_containers && listener.endpoint.host == cluster_.public_host;
+            add_bound_listener(facts.listeners, listener,
+                               is_on_bridge ? api::ListenerReach::containers : api::ListenerReach::network);
+            if (advertises_foreign_address(listener, broker.id.value, cluster_.options.published))
+                foreign.insert(listener.client_endpoint().text());
+        }
+    facts.foreign_addresses.assign(foreign.begin(), foreign.end());
+
+    const TopologyStore::PreviousRun& previous = cluster_.topology_store.previous_run();
+    facts.previous_settings_lost = previous.has_data && !previous.layout;
+    if (!previous.layout || widened_at_start_.empty()) return;
+
+    const std::vector<std::string> widened = widened_keys(*previous.layout, cluster_.layout);
+    std::erase_if(widened_at_start_,
+                  [&](const std::string& key) { return std::ranges::count(widened, key) == 0; });
+    facts.widened_settings = widened_at_start_;
+}
+
+void AccessService::read_rules(api::AccessFacts& facts) const {
+    facts.authorization = cluster_.state.authorization();
+
+    facts.firewall.reset();
+    if (cluster_.layout.network_rules) {
+        facts.firewall.emplace();
+        for (const net::NetworkRules::Count& count : cluster_.network_rules->counts())
+            facts.firewall->push_back({count.rule.from, count.rule.first_port, count.rule.last_port});
+    }
+
+    facts.security_groups.reset();
+    if (const auto policy = cluster_.network_rules->security_groups.policy(); !policy->groups.empty()) {
+        facts.security_groups.emplace();
+        for (const net::IngressRule& rule : policy->rules)
+            facts.security_groups->push_back({rule.source, rule.first_port, rule.last_port});
+    }
+}
+
+void AccessService::log_changes() {
+    const api::Access access = api::access_of(cluster_.row);
+    const std::set<std::string> before = std::exchange(logged_, {});
+    const auto is_new = [&](const std::string& line) {
+        return logged_.insert(line).second && !before.contains(line);
+    };
+
+    for (const api::EntryPoint& entry : access.entry_points)
+        if (const std::string line = api::entry_point_text(entry); is_new(line))
+            base::log::info("security", "access to {} through {}", cluster_.row.name, line);
+
+    for (const api::AccessWarning& warning : access.warnings)
+        if (const std::string line = api::access_warning_text(warning); is_new(line))
+            base::log::warn("security", "{}: {}", cluster_.row.name, line);
+}
+
+} // namespace local

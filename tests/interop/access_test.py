@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Who can reach a cluster is shown, and neither an edit of its file nor a container widens that silently."""
+import json
+import pathlib
+import socket
+
+from container_test import CONTAINER, HOST, TOKEN, ContainerCase, main
+from server import Server, ripariumctl, run_cli
+from waiting import until
+
+
+def access(server):
+    return json.loads(server.ctl('status', '-o', 'json'))['access']
+
+
+def entry_points(server):
+    return {it['name']: (it['reach'], it['authentication'], it['rights']) for it in access(server)['entry_points']}
+
+
+def warnings(server):
+    return [it['kind'] for it in access(server)['warnings']]
+
+
+class Access(ContainerCase):
+    def write(self, text=''):
+        file = self.volume / 'shop.yaml'
+        file.write_text(f'name: shop\npreset: single\n{text}\n')
+        return str(file)
+
+    def test_an_edit_changes_only_its_keys_and_a_wider_one_warns(self):
+        with Server(self.write()) as server:
+            server.ctl('listeners', 'scram')
+            server.ctl('config', 'set', '--rolling', 'allow.everyone.if.no.acl.found=false')
+            server.ctl('firewall', 'set', '127.0.0.0/8')
+            secured = access(server)
+
+        with Server(self.write('broker_config: {num.partitions: 3}')) as server:
+            self.assertEqual(access(server), secured)
+            self.assertEqual(entry_points(server), {'scram': ('machine', 'sasl', 'acls')})
+            self.assertRegex(server.ctl('dump'), r'num.partitions: "?3')
+
+        nodes = pathlib.Path(server.ready['data_dir']) / 'nodes.json'
+        saved = nodes.read_text()
+        self.assertIn('conflicts with settings', ripariumctl('serve', self.write('listeners: {scram: false}'), code=1))
+        self.assertEqual(nodes.read_text(), saved)
+
+        with Server(self.write('listeners: {plaintext: true}')) as server:
+            self.assertEqual(entry_points(server)['plaintext'], ('machine', 'none', 'nothing'))
+            for text in server.stderr(), server.ctl('status'):
+                self.assertRegex(text, r'Access may be wider.*: listeners.plaintext\.')
+
+        nodes.unlink()
+        with Server(self.write()) as server:
+            self.assertEqual(warnings(server), ['settings_lost'])
+
+    def test_a_change_at_run_time_does_not_overwrite_a_pending_edit(self):
+        file, layout = self.volume / 'shop.riparium', {'name': 'shop', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}]}
+        file.write_text(json.dumps(layout))
+        with Server(str(file)) as server:
+            file.write_text(json.dumps({**layout, 'listeners': {'plaintext': False, 'scram': True}}))
+            server.ctl('firewall', 'set', '127.0.0.1')
+
+        with Server(str(file)) as server:
+            self.assertEqual([(it['name'], it['firewall']) for it in access(server)['entry_points']], [('scram', ['127.0.0.1'])])
+
+    def test_a_container_with_authentication_opens_plaintext_only_on_request(self):
+        with self.container(self.write()) as server:
+            self.assertEqual((entry_points(server), warnings(server)), ({'plaintext': ('network', 'none', 'everything')}, []))
+
+        with self.container(self.write('listeners: {scram: true}'), '--aws', '--schema-registry', RIPARIUM_TOKEN=TOKEN) as server:
+            self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 20201))
+            self.assertEqual({name: it[1] for name, it in entry_points(server).items() if it[0] == 'network'},
+                             {'scram': 'sasl', 'iam': 'iam', 'schema_registry': 'password', 'attach': 'token', 'aws_endpoint': 'iam'})
+            self.assertEqual(warnings(server), [])
+
+        with self.container(self.write('listeners: {scram: true, plaintext: true}')) as server:
+            socket.create_connection((CONTAINER, 20201)).close()
+            self.assertIn('bypassed through plaintext: clients on the network', server.stderr())
+
+    def test_the_overview_follows_acls_and_dynamic_settings(self):
+        with Server(self.write('listeners: {scram: true}'), '--metrics') as server:
+            self.assertEqual(warnings(server), ['authentication_bypassed'])
+            self.assertEqual(json.loads(ripariumctl('status', '-b', server.bootstrap, '-o', 'json'))['access'], {'known': False})
+
+            server.ctl('config', 'set', 'broker', '1', 'sasl.enabled.mechanisms=OAUTHBEARER')
+            server.ctl('acl', 'allow', '--principal', 'User:ann', '--operation', 'alter', '--cluster')
+            until(lambda: entry_points(server)['plaintext'][2] == 'unprotected', 'the ACL')
+            self.assertIn('unsigned_tokens', warnings(server))
+            self.assertEqual(entry_points(server)['prometheus'], ('machine', 'none', 'metrics'))
+
+    def test_an_advertised_address_of_another_host_is_a_warning(self):
+        with self.container(KAFKA_ADVERTISED_LISTENERS=f'PLAINTEXT://{HOST}:9092') as server:
+            for text in server.stderr(), server.ctl('status'):
+                self.assertIn(f'not their own: {HOST}:9092.', text)
+
+        setting = f'custom.advertised.listeners=CLIENT://{CONTAINER}:9000+{{broker_id}}'
+        self.assertIn(f'not their own: {CONTAINER}:9001.', run_cli('run', '--preset', 'single', '--config', setting, '--', 'true').stderr)
+
+
+if __name__ == '__main__':
+    main()

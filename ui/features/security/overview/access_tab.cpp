@@ -1,0 +1,58 @@
+#include "ui/features/security/overview/access_tab.h"
+
+#include "api/access/access.h"
+#include "ui/core/models/access_text.h"
+
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+AccessTab::AccessTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
+    warnings_ = new Banner(this);
+    entryPoints_ = new TableCard(
+        u"entryPoints"_s, tr("Entry points"),
+        {{tr("Entry point")}, {tr("Reachable from")}, {tr("Authentication")}, {tr("Rights")}}, this);
+
+    QVBoxLayout* column = beginTab(this);
+    column->addWidget(warnings_);
+    column->addWidget(entryPoints_, 1);
+
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &AccessTab::refresh);
+    refresh();
+}
+
+void AccessTab::refresh() {
+    const api::Access access = api::access_of(cluster_.bridge().cluster());
+
+    QStringList warnings;
+    for (const api::AccessWarning& warning : access.warnings) {
+        const AccessWarningText text = accessWarningText(warning);
+        warnings << text.title + u". "_s + text.detail;
+    }
+    warnings_->setProblem(warnings.join(u'\n'));
+
+    std::vector<Line> lines;
+    for (const api::EntryPoint& entry : access.entry_points) {
+        const bool isBypass = std::ranges::count(access.warnings, entry, &api::AccessWarning::entry) > 0;
+        const QString sources = entrySourcesText(entry);
+        const QString rights = displayName(entry.is_blocked() ? api::Rights::nothing : entry.rights);
+        lines.push_back({u"%1"_s.arg(lines.size(), 3),
+                         {{.text = qt(entry.name)},
+                          {.text = sources, .toolTip = sources},
+                          {.text = displayName(entry.authentication), .isBad = isBypass},
+                          {.text = rights, .toolTip = rights}}});
+    }
+    entryPoints_->set(std::move(lines));
+
+    if (access.is_known)
+        entryPoints_->empty().offer(u"lock"_s, tr("No client can connect"),
+                                    tr("The cluster is not running."));
+    else
+        entryPoints_->empty().offer(
+            u"lock"_s, tr("Access is unknown"),
+            tr("Kafka's APIs do not show who can reach this cluster. Check its listeners and its firewall."));
+}
+
+} // namespace ui
