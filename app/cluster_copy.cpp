@@ -142,7 +142,7 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     if (!source) return failed_copy("Cannot use the source: " + source.error().detail);
     auto target = local::client_options_for(to, local::AccessMode::write);
     if (!target) return failed_copy("Cannot use the target: " + target.error().detail);
-    auto masking = options.masks.empty() ? replication::MaskSettings() : mask_settings(from, stop);
+    auto masking = options.replaces_fields() ? mask_settings(from, stop) : replication::MaskSettings();
     if (!masking) return failed_copy("Cannot mask the records: " + masking.error().detail);
     api::CopyProgress registry;
     if (options.schemas) {

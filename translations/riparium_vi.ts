@@ -6220,6 +6220,10 @@ rack của controller</translation>
         <translation>Theo dõi: %1</translation>
     </message>
     <message>
+        <source>Keep only: %1</source>
+        <translation>Chỉ giữ lại: %1</translation>
+    </message>
+    <message>
         <source>Masked fields: %1</source>
         <translation>Trường được che: %1</translation>
     </message>
@@ -7652,6 +7656,14 @@ rack của controller</translation>
 </context>
 <context>
     <name>ui::DialogParts</name>
+    <message>
+        <source>Keep only</source>
+        <translation>Chỉ giữ lại</translation>
+    </message>
+    <message>
+        <source>Recommended for production data. All other fields get pseudonyms.</source>
+        <translation>Nên dùng cho dữ liệu production. Mọi trường khác được thay bằng giá trị giả danh.</translation>
+    </message>
     <message>
         <source>Masked fields</source>
         <translation>Trường được che</translation>

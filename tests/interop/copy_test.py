@@ -376,6 +376,23 @@ class CopyTest(unittest.TestCase):
         self.assertRegex(key, rb'^[0-9a-f]{32}@example.com$')
         self.assertEqual(copied, [(key, value and value.replace(b'ann@shop.vn', key), [('Email', key)]) for value in (person, None, person)])
 
+    def test_a_record_that_repeats_a_masked_value_is_left_out_but_keep_replaces_both(self):
+        values = [b'{"email": "ann@shop.vn", "n": 1, "link": "/u?to=ann%40shop.vn"}', b'{"email": "ann@shop.vn", "n": 2}']
+        for topic in 'repeated', 'minimal':
+            ctl_output(self.folders[0], 'topic', 'create', topic + ':1')
+            self.write(self.source, topic, values)
+
+        warnings = ' '.join(self.copy('repeated', '--mask', 'email')['warnings'])
+        self.assertIn("offset 0 of repeated-0 is left out, because its field 'link' repeats the masked field 'email'", warnings)
+        self.assertIn("the kept field 'm'", self.copy('minimal', '--keep', 'm', code=1)['error'])
+        self.copy('minimal', '--keep', 'n')
+        self.assertIn('other kept fields', self.copy('minimal', '--keep', 'n', '--keep', 'link', code=1)['error'])
+
+        for topic, numbers in ('repeated', [2]), ('minimal', [1, 2]):
+            copied = [record[2] for record in self.contents(self.target, topic)]
+            self.assertEqual([json.loads(value)['n'] for value in copied], numbers)
+            self.assertNotIn(b'shop.vn', b''.join(copied))
+
     def test_an_integer_key_that_looks_like_text_needs_its_type(self):
         for topic, numbers in (('printable', [0x41424344]), ('numbered', [7, 0x41424344]), ('typed', [7, 0x41424344])):
             ctl_output(self.folders[0], 'topic', 'create', topic + ':1')

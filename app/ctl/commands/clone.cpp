@@ -30,19 +30,25 @@ std::filesystem::path clone_file_at(const std::filesystem::path& destination) {
     return destination / (folder.filename().string() + local::document_suffix);
 }
 
-/// Returns the number of records that were copied.
-base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
-                                               api::CopyOptions options, ProgressLine& line) {
+struct ClonedRecords {
+    std::int64_t copied = 0, left_out = 0;
+};
+
+base::Result<ClonedRecords> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
+                                                api::CopyOptions options, ProgressLine& line) {
     if (options.newest_records > 0) options.topic_patterns = {".*"};
     options.verify = false;
     const auto records_of = [](const api::CopyProgress& progress) {
-        std::int64_t records = 0;
-        for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
+        ClonedRecords records;
+        for (const api::TopicCopyProgress& topic : progress.topics) {
+            records.copied += topic.records;
+            records.left_out += topic.skipped;
+        }
         return records;
     };
     const api::CopyProgress end =
         app::copy_cluster(source, {data_dir, {}}, options, {}, [&](const api::CopyProgress& progress) {
-            line.update(fmt::format("Copying records: {}", records_of(progress)));
+            line.update(fmt::format("Copying records: {}", records_of(progress).copied));
         });
     if (end.phase != api::CopyPhase::finished) return base::Error(base::ErrorCategory::other, end.failure);
     for (const std::string& warning : end.warnings) std::cerr << "Warning: " << printable(warning) << '\n';
@@ -50,8 +56,9 @@ base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, co
 }
 
 /// Starts the clone once, which creates its resources, and stops it again.
-base::Result<std::int64_t> populate_clone(const std::filesystem::path& file, const api::ClusterLayout& layout,
-                                          const api::ClusterRef& source, const api::CopyOptions& copy) {
+base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
+                                           const api::ClusterLayout& layout, const api::ClusterRef& source,
+                                           const api::CopyOptions& copy) {
     base::log::start(base::log::Level::error);
     local::EmbeddedOptions options;
     options.document = file;
@@ -60,7 +67,7 @@ base::Result<std::int64_t> populate_clone(const std::filesystem::path& file, con
     line.update("Creating the cluster");
     ClusterRunner runner(layout, options);
     if (const auto started = runner.execute(api::StartCluster{}); !started) return started.error();
-    if (copy.newest_records == 0 && !copy.schemas) return 0;
+    if (copy.newest_records == 0 && !copy.schemas) return ClonedRecords();
     return copy_newest_records(source, options.data_dir.string(), copy, line);
 }
 
@@ -70,6 +77,7 @@ int clone_cluster(const Invocation& call) {
     const auto records = integer(call.value("--records").value_or("0"));
     if (!records || *records < 0) return usage_error("--records must be a number of records per topic.");
     if (call.has("--mask") && *records == 0) return usage_error("--mask requires --records.");
+    if (call.has("--keep") && *records == 0) return usage_error("--keep requires --records.");
     const auto source = parse_cluster_reference(*from);
     if (!source) return usage_error(source.error().detail);
     std::error_code error;
@@ -95,6 +103,7 @@ int clone_cluster(const Invocation& call) {
     copy.schemas = clone.document.layout->schema_registry;
     copy.newest_records = topics.empty() ? 0 : *records;
     copy.masks = call.values("--mask");
+    copy.kept_fields = call.values("--keep");
     const auto copied = populate_clone(file, *clone.document.layout, *source, copy);
     if (!copied) {
         const bool removed = local::delete_cluster_files(file, data_dir).has_value();
@@ -102,9 +111,12 @@ int clone_cluster(const Invocation& call) {
             printable(copied.error().detail) +
             (removed ? " No clone was created." : " Delete the incomplete clone before you try again."));
     }
-    return report_done(fmt::format("Cloned {} and {}. Start the cluster with: ripariumctl serve {}",
-                                   pluralize(std::ssize(topics), "topic"), pluralize(*copied, "record"),
-                                   file.string()));
+
+    const std::string left_out =
+        copied->left_out > 0 ? ", and left out " + pluralize(copied->left_out, "record") : "";
+    return report_done(fmt::format("Cloned {} and {}{}. Start the cluster with: ripariumctl serve {}",
+                                   pluralize(std::ssize(topics), "topic"),
+                                   pluralize(copied->copied, "record"), left_out, file.string()));
 }
 
 } // namespace
@@ -115,8 +127,9 @@ Commands clone_commands() {
         {section::documents, "clone", "FILE", "Create a local cluster with another cluster's AZs, topics, configs and ACLs", Target::no_cluster, clone_cluster,
          {{"--from", "CLUSTER", "The cluster to clone: a context, a data folder or the name of a running cluster"},
           {"--records", "N", "Also copy the newest N records of each topic"},
+          {"--keep", "FIELD", "Keep only this field of the records, and replace all others with pseudonyms (recommended for production data)", true},
           {"--mask", "FIELD", "Replace this field of the records with a pseudonym, as copy does", true}},
-         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Schemas are copied with their IDs. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000"},
+         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Schemas are copied with their IDs. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000 --keep status --keep total"},
     };
 }
 // clang-format on

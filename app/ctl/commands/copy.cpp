@@ -21,236 +21,237 @@
 #include <csignal>
 #include <fmt/format.h>
 
-    namespace ctl {
+namespace ctl {
 
-    namespace {
+namespace {
 
-    using api::CopyPhase;
-    using CopyClock = std::chrono::steady_clock;
+using api::CopyPhase;
+using CopyClock = std::chrono::steady_clock;
 
-    // In the order of api::CopyPhase and api::Verification.
-    constexpr const char* copy_phase_names[] = {"planning",  "copying",  "following", "groups",
-                                                "verifying", "finished", "stopped",   "failed"};
-    constexpr const char* verification_names[] = {"pending", "matches", "differs", "skipped"};
+// In the order of api::CopyPhase and api::Verification.
+constexpr const char* copy_phase_names[] = {"planning",  "copying",  "following", "groups",
+                                            "verifying", "finished", "stopped",   "failed"};
+constexpr const char* verification_names[] = {"pending", "matches", "differs", "skipped"};
 
-    std::atomic<bool> copy_interrupted{false};
+std::atomic<bool> copy_interrupted{false};
 
-    /// A second SIGINT or SIGTERM terminates the program, which is also safe.
-    void catch_copy_interrupt() {
-        struct sigaction action{};
-        action.sa_handler = [](int) { copy_interrupted = true; };
-        action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
-        for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
-        // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
-        action.sa_flags = SA_RESTART;
-        if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
+/// A second SIGINT or SIGTERM terminates the program, which is also safe.
+void catch_copy_interrupt() {
+    struct sigaction action{};
+    action.sa_handler = [](int) { copy_interrupted = true; };
+    action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
+    for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
+    // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
+    action.sa_flags = SA_RESTART;
+    if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
+}
+
+std::string time_left_text(double seconds) {
+    if (seconds >= 2 * 3600) return fmt::format("{:.1f} h", seconds / 3600);
+    return seconds >= 120 ? fmt::format("{:.0f} min", seconds / 60)
+                          : fmt::format("{:.0f} s", std::ceil(seconds));
+}
+
+std::int64_t copied_records(const api::CopyProgress& progress) {
+    std::int64_t records = 0;
+    for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
+    return records;
+}
+
+/// Shows the progress line, and each warning and retried error once, on standard error.
+class CopyReporter {
+public:
+    void update(const api::CopyProgress& progress) {
+        for (; warnings_shown_ < progress.warnings.size(); ++warnings_shown_)
+            note("Warning: " + progress.warnings[warnings_shown_]);
+        if (std::exchange(retrying_, progress.retrying) != retrying_ && !retrying_.empty())
+            note("Retrying: " + retrying_);
+        if (!line_) line_.emplace();
+        line_->update(text_of(progress));
     }
 
-    std::string time_left_text(double seconds) {
-        if (seconds >= 2 * 3600) return fmt::format("{:.1f} h", seconds / 3600);
-        return seconds >= 120 ? fmt::format("{:.0f} min", seconds / 60)
-                              : fmt::format("{:.0f} s", std::ceil(seconds));
+private:
+    void note(const std::string& text) {
+        line_.reset();
+        report_done(printable(text));
     }
 
-    std::int64_t copied_records(const api::CopyProgress& progress) {
-        std::int64_t records = 0;
-        for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
-        return records;
-    }
-
-    /// Shows the progress line, and each warning and retried error once, on standard error.
-    class CopyReporter {
-    public:
-        void update(const api::CopyProgress& progress) {
-            for (; warnings_shown_ < progress.warnings.size(); ++warnings_shown_)
-                note("Warning: " + progress.warnings[warnings_shown_]);
-            if (std::exchange(retrying_, progress.retrying) != retrying_ && !retrying_.empty())
-                note("Retrying: " + retrying_);
-            if (!line_) line_.emplace();
-            line_->update(text_of(progress));
+    std::string text_of(const api::CopyProgress& progress) {
+        double total = 0, done = 0;
+        for (const api::TopicCopyProgress& topic : progress.topics) {
+            total += static_cast<double>(topic.offsets_total);
+            done += static_cast<double>(topic.offsets_done);
         }
-
-    private:
-        void note(const std::string& text) {
-            line_.reset();
-            report_done(printable(text));
+        const std::string amount =
+            fmt::format("{}, {}, {}/s", pluralize(copied_records(progress), "record"),
+                        size_text(static_cast<double>(progress.bytes)), size_text(progress.bytes_per_second));
+        switch (progress.phase) {
+        case CopyPhase::planning:
+            return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")
+                                        : "Preparing the topics";
+        case CopyPhase::copying: {
+            if (!first_sample_) first_sample_.emplace(CopyClock::now(), done);
+            const double elapsed =
+                             std::chrono::duration<double>(CopyClock::now() - first_sample_->first).count(),
+                         advanced = done - first_sample_->second;
+            return fmt::format(
+                "Copying: {:.0f}%, {}{}", total > 0 ? std::floor(100 * done / total) : 100, amount,
+                advanced > 0 ? ", ETA " + time_left_text((total - done) * elapsed / advanced) : "");
         }
-
-        std::string text_of(const api::CopyProgress& progress) {
-            double total = 0, done = 0;
-            for (const api::TopicCopyProgress& topic : progress.topics) {
-                total += static_cast<double>(topic.offsets_total);
-                done += static_cast<double>(topic.offsets_done);
-            }
-            const std::string amount = fmt::format(
-                "{}, {}, {}/s", pluralize(copied_records(progress), "record"),
-                size_text(static_cast<double>(progress.bytes)), size_text(progress.bytes_per_second));
-            switch (progress.phase) {
-            case CopyPhase::planning:
-                return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")
-                                            : "Preparing the topics";
-            case CopyPhase::copying: {
-                if (!first_sample_) first_sample_.emplace(CopyClock::now(), done);
-                const double elapsed = std::chrono::duration<double>(CopyClock::now() - first_sample_->first)
-                                           .count(),
-                             advanced = done - first_sample_->second;
-                return fmt::format(
-                    "Copying: {:.0f}%, {}{}", total > 0 ? std::floor(100 * done / total) : 100, amount,
-                    advanced > 0 ? ", ETA " + time_left_text((total - done) * elapsed / advanced) : "");
-            }
-            case CopyPhase::following:
-                return fmt::format("Following: lag {:.0f}, {}", total - done, amount);
-            case CopyPhase::groups:
-                return "Translating group offsets";
-            case CopyPhase::verifying:
-                return "Verifying counts and checksums";
-            default:
-                return {};
-            }
+        case CopyPhase::following:
+            return fmt::format("Following: lag {:.0f}, {}", total - done, amount);
+        case CopyPhase::groups:
+            return "Translating group offsets";
+        case CopyPhase::verifying:
+            return "Verifying counts and checksums";
+        default:
+            return {};
         }
-
-        std::optional<ProgressLine> line_;
-        std::size_t warnings_shown_ = 0;
-        std::string retrying_;
-        std::optional<std::pair<CopyClock::time_point, double>> first_sample_;
-    };
-
-    boost::json::value copy_summary_json(const api::CopyProgress& progress, double seconds) {
-        boost::json::array topics;
-        for (const api::TopicCopyProgress& topic : progress.topics)
-            topics.push_back({{"topic", topic.topic},
-                              {"records", topic.records},
-                              {"skipped", topic.skipped},
-                              {"offsets_done", topic.offsets_done},
-                              {"offsets_total", topic.offsets_total},
-                              {"verification", verification_names[static_cast<int>(topic.verification)]},
-                              {"detail", topic.detail}});
-        return {{"state", copy_phase_names[static_cast<int>(progress.phase)]},
-                {"resumed", progress.resumed},
-                {"records", copied_records(progress)},
-                {"bytes", progress.bytes},
-                {"duration_ms", std::llround(seconds * 1000)},
-                {"groups", progress.groups},
-                {"acls", progress.acls},
-                {"schemas", progress.schemas},
-                {"topics", std::move(topics)},
-                {"warnings", boost::json::array(progress.warnings.begin(), progress.warnings.end())},
-                {"error",
-                 progress.failure.empty() ? boost::json::value() : boost::json::value(progress.failure)}};
     }
 
-    std::string copy_summary_text(const api::CopyProgress& progress, const api::CopyOptions& options,
-                                  double seconds) {
-        const std::string schemas = fmt::format("Copied {}.", pluralize(progress.schemas, "schema version"));
-        if (options.topic_patterns.empty()) return schemas + '\n';
-        Table table{"TOPIC", "COPIED", "VERIFICATION"};
-        for (const api::TopicCopyProgress& topic : progress.topics)
-            table.row({topic.topic, std::to_string(topic.records),
-                       verification_names[static_cast<int>(topic.verification)] +
-                           (topic.detail.empty() ? "" : ": " + topic.detail)});
-        std::string text =
-            table.text() + fmt::format("{} {} ({}) in {:.1f} s.",
-                                       progress.resumed ? "Resumed an earlier copy and copied" : "Copied",
-                                       pluralize(copied_records(progress), "record"),
-                                       size_text(static_cast<double>(progress.bytes)), seconds);
-        if (options.groups)
-            text += fmt::format(" Synchronized the offsets of {}.", pluralize(progress.groups, "group"));
-        if (options.acls) text += fmt::format(" Synchronized {}.", pluralize(progress.acls, "ACL"));
-        if (options.schemas) text += ' ' + schemas;
-        return text + '\n';
-    }
+    std::optional<ProgressLine> line_;
+    std::size_t warnings_shown_ = 0;
+    std::string retrying_;
+    std::optional<std::pair<CopyClock::time_point, double>> first_sample_;
+};
 
-    /// Returns nullopt after printing a usage error.
-    std::optional<api::CopyOptions> parse_copy_options(const Invocation& call) {
-        api::CopyOptions options;
-        options.topic_patterns = call.values("--topic");
-        options.masks = call.values("--mask");
-        options.groups = call.has("--groups");
-        options.acls = call.has("--acls");
-        options.schemas = call.has("--schemas");
-        options.follow = call.has("--follow");
-        options.verify = !call.has("--no-verify");
-        const bool needs_topics =
-            !options.schemas || options.follow || options.groups || options.acls || !options.masks.empty();
-        if (!call.has("--from") || !call.has("--to") || (needs_topics && options.topic_patterns.empty())) {
-            usage_error("copy requires --from, --to and --topic. Use --topic '.*' for all topics.");
+boost::json::value copy_summary_json(const api::CopyProgress& progress, double seconds) {
+    boost::json::array topics;
+    for (const api::TopicCopyProgress& topic : progress.topics)
+        topics.push_back({{"topic", topic.topic},
+                          {"records", topic.records},
+                          {"skipped", topic.skipped},
+                          {"offsets_done", topic.offsets_done},
+                          {"offsets_total", topic.offsets_total},
+                          {"verification", verification_names[static_cast<int>(topic.verification)]},
+                          {"detail", topic.detail}});
+    return {
+        {"state", copy_phase_names[static_cast<int>(progress.phase)]},
+        {"resumed", progress.resumed},
+        {"records", copied_records(progress)},
+        {"bytes", progress.bytes},
+        {"duration_ms", std::llround(seconds * 1000)},
+        {"groups", progress.groups},
+        {"acls", progress.acls},
+        {"schemas", progress.schemas},
+        {"topics", std::move(topics)},
+        {"warnings", boost::json::array(progress.warnings.begin(), progress.warnings.end())},
+        {"error", progress.failure.empty() ? boost::json::value() : boost::json::value(progress.failure)}};
+}
+
+std::string copy_summary_text(const api::CopyProgress& progress, const api::CopyOptions& options,
+                              double seconds) {
+    const std::string schemas = fmt::format("Copied {}.", pluralize(progress.schemas, "schema version"));
+    if (options.topic_patterns.empty()) return schemas + '\n';
+    Table table{"TOPIC", "COPIED", "VERIFICATION"};
+    for (const api::TopicCopyProgress& topic : progress.topics)
+        table.row({topic.topic, std::to_string(topic.records),
+                   verification_names[static_cast<int>(topic.verification)] +
+                       (topic.detail.empty() ? "" : ": " + topic.detail)});
+    std::string text =
+        table.text() + fmt::format("{} {} ({}) in {:.1f} s.",
+                                   progress.resumed ? "Resumed an earlier copy and copied" : "Copied",
+                                   pluralize(copied_records(progress), "record"),
+                                   size_text(static_cast<double>(progress.bytes)), seconds);
+    if (options.groups)
+        text += fmt::format(" Synchronized the offsets of {}.", pluralize(progress.groups, "group"));
+    if (options.acls) text += fmt::format(" Synchronized {}.", pluralize(progress.acls, "ACL"));
+    if (options.schemas) text += ' ' + schemas;
+    return text + '\n';
+}
+
+/// Returns nullopt after printing a usage error.
+std::optional<api::CopyOptions> parse_copy_options(const Invocation& call) {
+    api::CopyOptions options;
+    options.topic_patterns = call.values("--topic");
+    options.masks = call.values("--mask");
+    options.kept_fields = call.values("--keep");
+    options.groups = call.has("--groups");
+    options.acls = call.has("--acls");
+    options.schemas = call.has("--schemas");
+    options.follow = call.has("--follow");
+    options.verify = !call.has("--no-verify");
+    const bool needs_topics =
+        !options.schemas || options.follow || options.groups || options.acls || options.replaces_fields();
+    if (!call.has("--from") || !call.has("--to") || (needs_topics && options.topic_patterns.empty())) {
+        usage_error("copy requires --from, --to and --topic. Use --topic '.*' for all topics.");
+        return std::nullopt;
+    }
+    if (const auto newest = call.value("--newest")) {
+        options.newest_records = integer(*newest);
+        if (options.newest_records.value_or(-1) < 0) {
+            usage_error(fmt::format("--newest requires a number of records, not {}.", *newest));
             return std::nullopt;
         }
-        if (const auto newest = call.value("--newest")) {
-            options.newest_records = integer(*newest);
-            if (options.newest_records.value_or(-1) < 0) {
-                usage_error(fmt::format("--newest requires a number of records, not {}.", *newest));
-                return std::nullopt;
-            }
-        }
-        ValueReader values(call);
-        options.max_bytes_per_second = values.bytes_per_second("--throttle");
-        return values.ok() ? std::optional(options) : std::nullopt;
     }
+    ValueReader values(call);
+    options.max_bytes_per_second = values.bytes_per_second("--throttle");
+    return values.ok() ? std::optional(options) : std::nullopt;
+}
 
-    /// Requires the name of a production target.
-    base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from,
-                                const api::ClusterRef& to, const api::CopyOptions& options) {
-        if (to.context.empty()) return {};
-        const auto target = find_context(to.context);
-        if (!target) return target.error();
-        if (!target->production) return {};
+/// Requires the name of a production target.
+base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from, const api::ClusterRef& to,
+                            const api::CopyOptions& options) {
+    if (to.context.empty()) return {};
+    const auto target = find_context(to.context);
+    if (!target) return target.error();
+    if (!target->production) return {};
 
-        BlockingSession source(selection_of(from), BlockingSession::Rows::without, std::chrono::minutes(1));
-        const auto described = source.request<api::TopicsResponse>(api::DescribeTopics{});
-        if (!described) return described.error();
+    BlockingSession source(selection_of(from), BlockingSession::Rows::without, std::chrono::minutes(1));
+    const auto described = source.request<api::TopicsResponse>(api::DescribeTopics{});
+    if (!described) return described.error();
 
-        api::Impact impact = api::destructive(api::Risk::copy_topics, 0);
-        for (const api::TopicMetadata& topic : described->topics)
-            if (!replication::is_internal_topic(topic.name, topic.internal) &&
-                replication::is_selected(topic.name, options.topic_patterns))
-                ++impact.count;
-        return check_impacts(call, *target, {impact});
+    api::Impact impact = api::destructive(api::Risk::copy_topics, 0);
+    for (const api::TopicMetadata& topic : described->topics)
+        if (!replication::is_internal_topic(topic.name, topic.internal) &&
+            replication::is_selected(topic.name, options.topic_patterns))
+            ++impact.count;
+    return check_impacts(call, *target, {impact});
+}
+
+int copy_topics(const Invocation& call) {
+    const auto options = parse_copy_options(call);
+    if (!options) return exit_usage;
+    const auto from = parse_cluster_reference(*call.value("--from")),
+               to = parse_cluster_reference(*call.value("--to"));
+    if (!from || !to) return usage_error((from ? to : from).error().detail);
+    if (const auto confirmed = confirm_copy(call, *from, *to, *options); !confirmed)
+        return report_failure(confirmed.error().detail);
+
+    if (options->schemas)
+        continue_in_child_process(); // A subject must not stay in IMPORT mode.
+    else
+        catch_copy_interrupt();
+    const auto started = CopyClock::now();
+    api::CopyProgress result;
+    {
+        CopyReporter reporter;
+        std::stop_source stop;
+        const auto on_progress = [&](const api::CopyProgress& progress) {
+            if (copy_interrupted || is_cleanup_requested()) stop.request_stop();
+            reporter.update(progress);
+        };
+        result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);
+        reporter.update(result);
     }
+    const double seconds = std::chrono::duration<double>(CopyClock::now() - started).count();
+    const bool failed = result.phase == CopyPhase::failed;
+    int code = 0;
+    if (call.wants_json())
+        code = print_json(copy_summary_json(result, seconds));
+    else if (!failed || result.bytes > 0)
+        code = print(copy_summary_text(result, *options, seconds));
+    if (failed) return report_failure(printable(result.failure));
+    if (result.phase == CopyPhase::finished) return code;
+    if (!options->follow)
+        return report_failure("The copy was interrupted. Run the same command to resume it.");
+    report_done("Stopped. Run the command without --follow to copy the rest and verify the copy.");
+    return code;
+}
 
-    int copy_topics(const Invocation& call) {
-        const auto options = parse_copy_options(call);
-        if (!options) return exit_usage;
-        const auto from = parse_cluster_reference(*call.value("--from")),
-                   to = parse_cluster_reference(*call.value("--to"));
-        if (!from || !to) return usage_error((from ? to : from).error().detail);
-        if (const auto confirmed = confirm_copy(call, *from, *to, *options); !confirmed)
-            return report_failure(confirmed.error().detail);
+} // namespace
 
-        if (options->schemas)
-            continue_in_child_process(); // A subject must not stay in IMPORT mode.
-        else
-            catch_copy_interrupt();
-        const auto started = CopyClock::now();
-        api::CopyProgress result;
-        {
-            CopyReporter reporter;
-            std::stop_source stop;
-            const auto on_progress = [&](const api::CopyProgress& progress) {
-                if (copy_interrupted || is_cleanup_requested()) stop.request_stop();
-                reporter.update(progress);
-            };
-            result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);
-            reporter.update(result);
-        }
-        const double seconds = std::chrono::duration<double>(CopyClock::now() - started).count();
-        const bool failed = result.phase == CopyPhase::failed;
-        int code = 0;
-        if (call.wants_json())
-            code = print_json(copy_summary_json(result, seconds));
-        else if (!failed || result.bytes > 0)
-            code = print(copy_summary_text(result, *options, seconds));
-        if (failed) return report_failure(printable(result.failure));
-        if (result.phase == CopyPhase::finished) return code;
-        if (!options->follow)
-            return report_failure("The copy was interrupted. Run the same command to resume it.");
-        report_done("Stopped. Run the command without --follow to copy the rest and verify the copy.");
-        return code;
-    }
-
-    } // namespace
-
-    // clang-format off
+// clang-format off
 Commands copy_commands() {
     return {
         {section::clusters, "copy", "", "Copy topics, records, schemas, group offsets and ACLs to another cluster", Target::no_cluster, copy_topics,
@@ -262,13 +263,14 @@ Commands copy_commands() {
           {"--follow", "", "Keep copying new records, topics and group offsets until Ctrl+C"},
           {"--throttle", "RATE", "Limit the bandwidth, e.g. 10MB/s"},
           {"--newest", "N", "Copy at most N records of each topic, evenly from the ends of its partitions"},
-          {"--mask", "FIELD", "Replace this field with a pseudonym, e.g. email, customer.name, @key or @header.user; a record that cannot be masked is left out", true},
+          {"--keep", "FIELD", "Keep only this field, e.g. status, order.total or @key, and replace all others with pseudonyms (recommended for production data)", true},
+          {"--mask", "FIELD", "Replace this field with a pseudonym, e.g. email, customer.name, @key or @header.user; a record that cannot be masked, or has the value elsewhere, is left out", true},
           {"--no-verify", "", "Do not compare the counts and checksums of both clusters at the end"}, confirm_option, output_option},
          "Each cluster is a context, the name or data folder of a running local cluster, or `local`. The source is only read. Each committed record is written exactly once: run the same command again to resume an interrupted copy, or to copy what is new. The copy keeps its checkpoints in the topic __riparium_copy on the target.\n"
-         "  ripariumctl copy --from prod --to local --topic orders --newest 1000 --mask email\n"
+         "  ripariumctl copy --from prod --to local --topic orders --newest 1000 --keep status --keep total\n"
          "  ripariumctl copy --from old --to new --topic orders --topic payments --groups --acls --follow"},
     };
 }
-    // clang-format on
+// clang-format on
 
 } // namespace ctl

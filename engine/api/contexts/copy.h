@@ -18,6 +18,10 @@ struct CopyOptions {
     bool verify = true;   ///< Ends by reading both clusters again to compare counts and checksums.
     bool schemas = false; ///< First copies all subjects of the schema registry, with their IDs and versions.
     std::vector<std::string> masks{}; ///< The fields to replace with pseudonyms (decision 0130).
+    /// If there are any, all other fields, keys and headers are replaced too (decision 0144).
+    std::vector<std::string> kept_fields{};
+
+    bool replaces_fields() const { return !masks.empty() || !kept_fields.empty(); }
 };
 
 enum class CopyPhase { planning, copying, following, groups, verifying, finished, stopped, failed };

@@ -4,7 +4,7 @@
 
 #include "api/contexts/copy.h"
 #include "kafka/client/cluster_client.h"
-#include "services/replication/masks.h"
+#include "services/replication/masking/masks.h"
 
 #include <functional>
 #include <stop_token>
@@ -14,7 +14,7 @@ namespace replication {
 /// Blocks until the copy has finished, failed or been stopped, and returns the final progress. `on_progress`
 /// is called on the calling thread a few times per second. Any thread that may block.
 /// `check_target`, if set, is called there once per second. Its error stops the copy, which then fails with
-/// it. `masking` is required if `options` has masks.
+/// it. `masking` is required if `options` replaces fields.
 api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
                        const api::CopyOptions& options, const std::stop_token& stop,
                        const std::function<void(const api::CopyProgress&)>& on_progress,

@@ -8,8 +8,10 @@
 namespace replication {
 
 RecordFilter::RecordFilter(CopyState& state, MaskSettings settings) : state_(state) {
-    if (!state.options.masks.empty())
-        state.masks_fingerprint = masker_.emplace(state.options.masks, std::move(settings)).fingerprint();
+    if (state.options.replaces_fields()) {
+        masker_.emplace(FieldSelector(state.options.masks, state.options.kept_fields), std::move(settings));
+        state.masks_fingerprint = masker_->fingerprint();
+    }
     state.source.filter = [this](const PartitionRef& partition, FetchedBatch& batch) {
         return filter(partition, batch);
     };
@@ -60,10 +62,6 @@ std::optional<records::RecordView> RecordFilter::filter(const PartitionRef& part
     }
     if (masked->has_masked_field) masked_topics_.insert(partition.topic);
     const bool is_copying = state_.progress.phase != api::CopyPhase::planning;
-    if (is_copying && masked->revealing_field)
-        state_.warn(
-            fmt::format("The field '{}' of {} repeats a masked value, and is copied as it is. Mask it too.",
-                        *masked->revealing_field, partition.topic));
     if (is_copying && masked->has_plain_key)
         state_.warn(
             fmt::format("Keys of {} have no fields, and are copied as they are. To replace them, mask @key.",
@@ -123,12 +121,22 @@ void RecordFilter::check_masks() {
     const auto reader = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks),
                                        Throttle(state_.options.max_bytes_per_second));
     state_.loop().run_until([&] { return reader->done() || masker_->unmatched().empty(); });
-    if (!masker_->unmatched().empty())
-        throw CopyError{
-            fmt::format("No record has a field that matches the mask '{}', so no record was copied. "
-                        "Correct or remove that mask.{}",
-                        fmt::join(masker_->unmatched(), "' or '"), first_refusal_),
-            false};
+    if (masker_->unmatched().empty()) return;
+
+    std::vector<std::string> unmatched;
+    bool has_kept_field = false;
+    for (const std::string& name : masker_->unmatched()) {
+        const bool is_kept = std::ranges::count(state_.options.kept_fields, name) > 0;
+        unmatched.push_back(fmt::format("the {} '{}'", is_kept ? "kept field" : "mask", name));
+        has_kept_field = has_kept_field || is_kept;
+    }
+    throw CopyError{
+        fmt::format("No record has a field that matches {}, so no record was copied. Correct or remove that "
+                    "name.{}{}",
+                    fmt::join(unmatched, " or "),
+                    has_kept_field ? " A kept field needs its whole path, such as order.status." : "",
+                    first_refusal_),
+        false};
 }
 
 /// The warnings are added directly, because they must not be lost to the limit of CopyState::warn().

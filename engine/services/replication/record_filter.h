@@ -5,7 +5,7 @@
 // engine/services/replication. One thread. Source: decision 0130.
 
 #include "services/replication/copy_state.h"
-#include "services/replication/masks.h"
+#include "services/replication/masking/masks.h"
 
 namespace replication {
 

@@ -28,13 +28,13 @@ bool accept_outcome(ResumeSearch::Outcome outcome, const PartitionRef& partition
     using Outcome = ResumeSearch::Outcome;
     if (outcome == Outcome::fresh || outcome == Outcome::resumed) return outcome == Outcome::resumed;
     if (outcome == Outcome::superseded) throw superseded_error(partition.name());
-    const char* cause =
-        outcome == Outcome::other_source ? "it holds a copy from another cluster"
-        : outcome == Outcome::other_masks
-            ? "its copy began with other masks or another secret, and can continue only with the same"
-        : outcome == Outcome::recreated
-            ? "the source topic was deleted and recreated since it was copied"
-            : "it has records that this copy did not write, or has lost some that it wrote";
+    const char* cause = outcome == Outcome::other_source ? "it holds a copy from another cluster"
+                        : outcome == Outcome::other_masks
+                            ? "its copy began with other masks, other kept fields or another secret, and can "
+                              "continue only with the same"
+                        : outcome == Outcome::recreated
+                            ? "the source topic was deleted and recreated since it was copied"
+                            : "it has records that this copy did not write, or has lost some that it wrote";
     throw CopyError{
         fmt::format("Cannot copy to partition {} on the target: {}. {}", partition.name(), cause, start_over),
         false};

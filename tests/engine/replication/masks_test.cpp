@@ -1,4 +1,4 @@
-#include "services/replication/masks.h"
+#include "services/replication/masking/masks.h"
 
 #include "base/base64.h"
 #include "serde/decoder.h"
@@ -21,13 +21,14 @@ std::string double_quoted(std::string text) {
 class MaskFixture {
 public:
     explicit MaskFixture(const std::vector<std::string>& masks, SchemaType type = SchemaType::json,
-                         const std::string& schema = "{}")
+                         const std::string& schema = "{}", const std::vector<std::string>& kept_fields = {})
         : source_{type, double_quoted(schema), {}},
-          masker(masks, {"secret", [this](const serde::SchemaId& id) -> base::Result<serde::SchemaSource> {
-                             if (registry_error) return *registry_error;
-                             if (id == serde::SchemaId(1)) return source_;
-                             return base::Error(base::ErrorCategory::not_found, "No such schema.");
-                         }}) {}
+          masker({masks, kept_fields},
+                 {"secret", [this](const serde::SchemaId& id) -> base::Result<serde::SchemaSource> {
+                      if (registry_error) return *registry_error;
+                      if (id == serde::SchemaId(1)) return source_;
+                      return base::Error(base::ErrorCategory::not_found, "No such schema.");
+                  }}) {}
 
     std::string frame(const std::string& json) const {
         return std::string(base::as_text(encoder().encode(double_quoted(json)).value()));
@@ -230,16 +231,142 @@ private Q_SLOTS:
             QVERIFY(MaskFixture({"name", "email", "@key"}).mask(value, key));
         }
         QVERIFY(!MaskFixture({"email"}).mask(value, "", {{"user", base::as_bytes(renamed)}}));
-        QVERIFY(MaskFixture({"name"}).mask(value, renamed, {{"user", base::as_bytes(renamed)}}));
+        QVERIFY(MaskFixture({"name"}).mask(double_quoted("{'name':'Bob','email':'ann@shop.vn'}"), renamed,
+                                           {{"user", base::as_bytes(renamed)}}));
     }
 
-    void a_masked_value_outside_its_field_is_reported() {
+    void a_masked_value_outside_its_field_is_refused() {
         const std::string value = double_quoted("{'email':'ann@shop.vn','contact':['ann@shop.vn']}");
         records::RecordView record;
         record.value = base::as_bytes(value);
-        QVERIFY(MaskFixture({"email"}).masker.mask(record)->revealing_field == "contact");
-        QVERIFY(!MaskFixture({"email", "contact"}).masker.mask(record)->revealing_field);
+        QCOMPARE(MaskFixture({"email"}).masker.mask(record)->refusal,
+                 "its field 'contact' repeats the masked field 'email'. Mask both");
+        QVERIFY(MaskFixture({"email", "contact"}).mask(value));
         QVERIFY(!MaskFixture({"email"}).mask(double_quoted("'ann@shop.vn'")));
+    }
+
+    void no_place_in_a_record_may_repeat_a_masked_value() {
+        MaskFixture f({"email"});
+        for (const std::string other : {"'error':'duplicate key (ANN@shop.vn)'", "'seen':{'ann@shop.vn':1}",
+                                        "'to':'x','to':'ann\\u0040shop.vn'",
+                                        "'outbox':'{\\'to\\':[\\'ann@shop.vn\\']}'", "'@type':'ann@shop.vn'"})
+            QVERIFY2(!f.mask(double_quoted("{'email':'ann@shop.vn'," + other + '}')), other.c_str());
+        QVERIFY(!f.mask(double_quoted("{'schema':{'type':'struct','optional':false,'doc':'ann@shop.vn'},'"
+                                      "payload':{'email':'ann@shop.vn'}}")));
+
+        const std::string address = "ann@shop.vn", value = double_quoted("{'email':'ann@shop.vn'}");
+        QVERIFY(!f.mask(value, "", {{"seen-by-ann@shop.vn", std::nullopt}}));
+        QVERIFY(!f.mask(value, "", {{"__key_schema_id", base::as_bytes(address)}}));
+        QVERIFY(!f.mask(double_quoted("{'to':'ann@shop.vn'}"), "", {{"email", base::as_bytes(address)}}));
+        QVERIFY(!MaskFixture({"@key"}).mask(double_quoted("{'url':'/users/16909060'}"), "\1\2\3\4"));
+    }
+
+    void a_refusal_does_not_quote_the_masked_value() {
+        const std::string value =
+            double_quoted("{'logins':{'ann.lee':{'7':'x'}},'ann.lee':{'user':'ann.lee'}}");
+        records::RecordView record;
+        record.value = base::as_bytes(value);
+
+        const std::string refusal = MaskFixture({"user"}).masker.mask(record)->refusal;
+        QVERIFY2(has_text(refusal, "logins") && !has_text(refusal, "ann.lee"), refusal.c_str());
+    }
+
+    void a_pseudonym_is_not_taken_for_a_masked_value() {
+        QVERIFY(MaskFixture({"email", "domain"})
+                    .mask(double_quoted("{'email':'ann@example.com','domain':'example.com'}")));
+    }
+
+    void a_record_inside_an_envelope_is_masked() {
+        MaskFixture avro({"email"}, SchemaType::avro,
+                         "{'type':'record','name':'R','fields':[{'name':'email','type':'string'},{'name':'"
+                         "data','type':'bytes'}]}");
+        QVERIFY(avro.mask(avro.frame("{'email':'','data':'0x000000000106416e6e00'}")));
+        QVERIFY(has_text(avro.value, Pseudonyms("secret").of_text("Ann")) && !has_text(avro.value, "Ann"));
+
+        MaskFixture f({"email"}, SchemaType::protobuf,
+                      "syntax = 'proto3'; message M { string email = 1; bytes data = 2; }");
+        const auto envelope = [&f](const std::string& data) {
+            return f.frame("{'email':'ann@shop.vn','data':'" + base::to_base64(base::as_bytes(data)) + "'}");
+        };
+        QVERIFY(f.mask(envelope(f.frame("{'email':'bob@shop.vn'}"))));
+        QVERIFY(!has_text(f.value, "shop.vn"));
+        QVERIFY(!f.mask(envelope("\0\0\0\0\2\26ann@shop.vn"s))); // Its schema is unknown.
+    }
+
+    void only_kept_fields_stay_and_a_mask_wins() {
+        MaskFixture f({"note"}, SchemaType::json, "{}",
+                      {"id", "items.sku", "stock.*.n", "shop", "outbox.kind", "@header.trace", "sku"});
+        const auto record = [](const std::string& name, const std::string& address) {
+            return double_quoted("{'id':'order-1234','user':{'id':'" + name + "'},'id.owner':'" + name +
+                                 "','items':[{'sku':'lamp','for':'" + name + "'}],'stock':{'" + address +
+                                 "':{'n':2}},'shop':{'city':'Hue','note':'" + name +
+                                 "'},'outbox':'{\\'kind\\':1,\\'to\\':\\'" + name + "\\'}'}");
+        };
+        const Pseudonyms pseudonyms("secret");
+        const std::string header = "t";
+
+        QVERIFY(f.mask(record("Bob", "ann@shop.vn"), "order-1234",
+                       {{"trace", base::as_bytes(header)}, {"user", base::as_bytes(header)}}));
+        QCOMPARE(f.value, record(pseudonyms.of_text("Bob"), pseudonyms.of_text("ann@shop.vn")));
+        QCOMPARE(f.key, pseudonyms.of_text("order-1234"));
+        QCOMPARE(f.headers, (std::vector{header, pseudonyms.of_text(header)}));
+        QCOMPARE(f.masker.unmatched(), std::set<std::string>{"sku"});
+    }
+
+    void a_kept_field_may_not_repeat_a_distinctive_value() {
+        MaskFixture f({}, SchemaType::json, "{}", {"text"});
+        QVERIFY(!f.mask(double_quoted("{'email':'ann@shop.vn','text':'ann@shop.vn'}")));
+        QVERIFY(!f.mask(double_quoted("{'name':'Ann Nguyen','text':'Dear Ann Nguyen'}")));
+        QVERIFY(f.mask(double_quoted("{'type':'customer','customer':1,'text':'new customer'}")));
+        QVERIFY(!f.mask("plain text"));
+        QVERIFY(f.masker.fingerprint() != MaskFixture({"@value.text"}).masker.fingerprint());
+    }
+
+    void fields_of_every_type_can_be_replaced_when_they_are_not_kept() {
+        const std::pair<std::string, std::string> avro_fields[] = {
+            {"'double'", "1.5e300"},
+            {"'float'", "-0.25"},
+            {"'boolean'", "true"},
+            {"'bytes'", "'0x00ff'"},
+            {"['null',{'type':'long','logicalType':'timestamp-millis'}]", "'2026-05-06T07:08:09.010Z'"},
+            {"{'type':'int','logicalType':'time-millis'}", "'07:08:09.010'"},
+            {"['int','long','string']", "{'long':5}"},
+            {"{'type':'map','values':{'type':'enum','name':'E','symbols':['A','B']}}",
+             "{'first':'B','a@b.vn':'A'}"}};
+        for (const auto& [type, value] : avro_fields) {
+            MaskFixture f(
+                {}, SchemaType::avro,
+                "{'type':'record','name':'R','fields':[{'name':'n','type':'int'},{'name':'x','type':" + type +
+                    "}]}",
+                {"n"});
+            QVERIFY2(f.mask(f.frame("{'n':3,'x':" + value + '}')) && has_text(f.decoded(), "'n':3"),
+                     type.c_str());
+        }
+
+        const std::pair<std::string, std::string> protobuf_fields[] = {
+            {"uint32", "4000000000"},
+            {"uint64", "'18000000000000000000'"},
+            {"bytes", "'AP8='"},
+            {"google.protobuf.Timestamp", "'2026-05-06T07:08:09Z'"},
+            {"map<string, google.protobuf.Timestamp>", "{'paid':'2026-05-06T07:08:09Z'}"}};
+        for (const auto& [type, value] : protobuf_fields) {
+            MaskFixture f(
+                {}, SchemaType::protobuf,
+                "syntax = 'proto3'; import 'google/protobuf/timestamp.proto'; message M { int32 n = 1; " +
+                    type + " x = 2; }",
+                {"n"});
+            QVERIFY2(f.mask(f.frame("{'n':3,'x':" + value + '}')) && has_text(f.decoded(), "'n':3"),
+                     type.c_str());
+        }
+    }
+
+    void the_keys_of_a_map_that_is_not_kept_stay_valid() {
+        MaskFixture f({}, SchemaType::protobuf,
+                      "syntax = 'proto3'; message M { map<int32, P> people = 1; int32 n = 2; enum E { A = 0; "
+                      "B = 1; } message P { E blood = 1; } }",
+                      {"n"});
+        QVERIFY(f.mask(f.frame("{'people':{'5':{'blood':'B'}},'n':3}")));
+        QVERIFY(has_text(f.decoded(), "'n':3") && !has_text(f.decoded(), "'5'"));
     }
 
     void the_schema_in_connects_envelope_is_not_masked() {

@@ -53,6 +53,7 @@ private slots:
         QVERIFY(!f.part("clone")->isEnabled() &&
                 f.part<QLineEdit>("name")->accessibleDescription().contains(u"a space"_s));
         f.part<QLineEdit>("name")->setText(u"rehearsal"_s);
+        f.part<QLineEdit>("keptFields")->setText(u"order.total"_s);
         f.part<QLineEdit>("masks")->setText(u"email, @key,"_s);
         f.part<QLineEdit>("folder")->setText(f.dir().filePath(u"clone"_s));
         f.press("clone");
@@ -63,6 +64,7 @@ private slots:
         const support::ScriptedCopy& copy = f.migration.copies.back();
         QVERIFY(copy.from.context == "live" && copy.to == clone.reference());
         QCOMPARE(copy.options.newest_records.value_or(0), 50);
+        QCOMPARE(copy.options.kept_fields, std::vector<std::string>{"order.total"});
         QCOMPARE(copy.options.masks, (std::vector<std::string>{"email", "@key"}));
         copy.report(copyProgressIn(api::CopyPhase::finished));
         QCOMPARE(f.window().navigator().current(), (ui::Location{clone.key(), u"home"_s, {}}));

@@ -69,9 +69,11 @@ QWidget* CloneDialog::makeForm() {
     copyRecords_ = withName(rows.addCheck(tr("Copy the newest records of each topic")), "copyRecords");
     records_ = withName(rows.addNumber(tr("Records per topic"), {1, 100'000'000}, 1000), "records");
     rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
+    keptFields_ = addKeptFieldsField(rows);
     masks_ = addMasksField(rows);
     rows.onChange([this, &rows] {
         rows.setFieldVisible(records_, copyRecords_->isChecked());
+        rows.setFieldVisible(keptFields_, copyRecords_->isChecked());
         rows.setFieldVisible(masks_, copyRecords_->isChecked());
     });
     rows.addRule(name_, [this] {
@@ -143,7 +145,8 @@ void CloneDialog::start() {
                              std::nullopt};
         if (copyRecords_->isChecked()) {
             request.newestRecords = records_->value();
-            request.masks = masksOf(*masks_);
+            request.keptFields = fieldNamesOf(*keptFields_);
+            request.masks = fieldNamesOf(*masks_);
         }
         job_ = new CloneJob(host_, std::move(request), this);
         connect(job_, &CloneJob::changed, this, &CloneDialog::showJob);

@@ -41,6 +41,7 @@ private:
     QLineEdit* folder_ = nullptr;
     QCheckBox* copyRecords_ = nullptr;
     QSpinBox* records_ = nullptr;
+    QLineEdit* keptFields_ = nullptr;
     QLineEdit* masks_ = nullptr;
     QLabel* contents_ = nullptr;
     NotesView* notes_ = nullptr;

@@ -90,6 +90,7 @@ void CloneJob::copy() {
     options.schemas = request_.document.layout->schema_registry;
     if (request_.newestRecords) options.topic_patterns = request_.topicPatterns;
     options.newest_records = request_.newestRecords;
+    options.kept_fields = request_.keptFields;
     options.masks = request_.masks;
     options.verify = false; // A sample is not worth reading the source a second time.
     stopCopy_ = host_.migration.copy(

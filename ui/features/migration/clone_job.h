@@ -15,7 +15,7 @@ struct CloneRequest {
     api::ClusterRef source;
     std::vector<std::string> topicPatterns;
     std::optional<std::int64_t> newestRecords; ///< Per topic. Unset to copy no records.
-    std::vector<std::string> masks{};
+    std::vector<std::string> masks{}, keptFields{};
 };
 
 class CloneJob : public QObject {

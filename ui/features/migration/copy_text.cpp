@@ -58,6 +58,7 @@ QString copyCommandLine(const CopyRequest& request) {
     QStringList words{u"ripariumctl copy --from"_s, clusterArgument(request.source), u"--to"_s,
                       clusterArgument(request.target)};
     for (const std::string& pattern : options.topic_patterns) words << u"--topic"_s << shellWord(pattern);
+    for (const std::string& field : options.kept_fields) words << u"--keep"_s << shellWord(field);
     for (const std::string& mask : options.masks) words << u"--mask"_s << shellWord(mask);
     if (options.groups) words << u"--groups"_s;
     if (options.acls) words << u"--acls"_s;

@@ -78,6 +78,7 @@ QWidget* CopyWizard::makeOptionsStep() {
     follow_ = addOption("follow", tr("Follow"), tr("New records are copied until you stop the copy."));
     throttle_ =
         withName(rows.addNumber(tr("Throttle"), {0, 100'000}, 0, u" MB/s"_s, tr("No limit")), "throttle");
+    keptFields_ = addKeptFieldsField(rows);
     masks_ = addMasksField(rows);
     step->setFocusProxy(groups_);
     return step;
@@ -109,16 +110,17 @@ void CopyWizard::showReview() {
     const CopyRequest copy = request();
     const auto yesOrNo = [](bool chosen) { return chosen ? tr("yes") : tr("no"); };
     const std::int64_t limit = copy.options.max_bytes_per_second;
+    const auto listOrNo = [&](const std::vector<std::string>& names) {
+        return names.empty() ? yesOrNo(false) : toStringList(names).join(u", "_s);
+    };
     review_->setText(QStringList{
         tr("Copy %1 from %2 to %3.").arg(topics_->summary(), copy.sourceName, copy.targetName), QString(),
         tr("Consumer group offsets: %1").arg(yesOrNo(copy.options.groups)),
         tr("ACLs: %1").arg(yesOrNo(copy.options.acls)), tr("Schemas: %1").arg(yesOrNo(copy.options.schemas)),
         tr("Follow: %1").arg(yesOrNo(copy.options.follow)),
         tr("Throttle: %1").arg(limit > 0 ? format::byteRate(static_cast<double>(limit)) : yesOrNo(false)),
-        tr("Masked fields: %1")
-            .arg(copy.options.masks.empty() ? yesOrNo(false)
-                                            : toStringList(copy.options.masks).join(u", "_s)),
-        QString()}
+        tr("Keep only: %1").arg(listOrNo(copy.options.kept_fields)),
+        tr("Masked fields: %1").arg(listOrNo(copy.options.masks)), QString()}
                          .join(u'\n'));
     productionWarning_->setText(tr("The target %1 is a production cluster.").arg(copy.targetName));
     productionWarning_->setVisible(target_->isProduction());
@@ -149,7 +151,8 @@ CopyRequest CopyWizard::request() const {
     copy.options.acls = acls_->isChecked();
     copy.options.schemas = schemas_->isChecked();
     copy.options.follow = follow_->isChecked();
-    copy.options.masks = masksOf(*masks_);
+    copy.options.kept_fields = fieldNamesOf(*keptFields_);
+    copy.options.masks = fieldNamesOf(*masks_);
     copy.options.max_bytes_per_second = std::int64_t{throttle_->value()} * 1'000'000;
     return copy;
 }

@@ -44,6 +44,7 @@ private:
     QCheckBox* schemas_ = nullptr;
     QCheckBox* follow_ = nullptr;
     QSpinBox* throttle_ = nullptr; ///< In MB/s; 0 for no limit.
+    QLineEdit* keptFields_ = nullptr;
     QLineEdit* masks_ = nullptr;
     QLabel* review_ = nullptr;
     QLabel* productionWarning_ = nullptr;

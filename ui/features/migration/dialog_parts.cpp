@@ -41,6 +41,13 @@ void showIndependentDialog(QDialog* dialog) {
     dialog->show();
 }
 
+QLineEdit* addKeptFieldsField(FormLayout& rows) {
+    QLineEdit* field = withName(rows.addLine(DialogParts::tr("Keep only")), "keptFields");
+    field->setPlaceholderText(u"status, order.total"_s);
+    rows.setHint(field, DialogParts::tr("Recommended for production data. All other fields get pseudonyms."));
+    return field;
+}
+
 QLineEdit* addMasksField(FormLayout& rows) {
     QLineEdit* field = withName(rows.addLine(DialogParts::tr("Masked fields")), "masks");
     field->setPlaceholderText(u"email, customer.name, @key"_s);
@@ -49,11 +56,11 @@ QLineEdit* addMasksField(FormLayout& rows) {
     return field;
 }
 
-std::vector<std::string> masksOf(const QLineEdit& field) {
-    std::vector<std::string> masks;
+std::vector<std::string> fieldNamesOf(const QLineEdit& field) {
+    std::vector<std::string> names;
     for (const QString& name : field.text().split(u','))
-        if (!name.trimmed().isEmpty()) masks.push_back(name.trimmed().toStdString());
-    return masks;
+        if (!name.trimmed().isEmpty()) names.push_back(name.trimmed().toStdString());
+    return names;
 }
 
 QStringList toStringList(const std::vector<std::string>& texts) {

@@ -31,9 +31,10 @@ public:
 /// Shows a modeless dialog that belongs to no cluster. It is deleted when it closes.
 void showIndependentDialog(QDialog* dialog);
 
-/// Adds the input for api::CopyOptions::masks, which masksOf() reads.
+/// These add the inputs for `kept_fields` and `masks` of api::CopyOptions, which fieldNamesOf() reads.
+QLineEdit* addKeptFieldsField(FormLayout& rows);
 QLineEdit* addMasksField(FormLayout& rows);
-std::vector<std::string> masksOf(const QLineEdit& field);
+std::vector<std::string> fieldNamesOf(const QLineEdit& field);
 
 QStringList toStringList(const std::vector<std::string>& texts);
 /// The name filters of a file dialog for cluster documents.

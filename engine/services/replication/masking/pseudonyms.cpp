@@ -1,4 +1,4 @@
-#include "services/replication/pseudonyms.h"
+#include "services/replication/masking/pseudonyms.h"
 
 #include "base/rng.h"
 #include "base/utf8.h"
