@@ -18457,6 +18457,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Khóa của bản ghi %1 không khớp với schema: %2</translation>
     </message>
     <message>
+        <source>Line %1: %2 was edited, but there is no schema to encode it. Choose a topic with a schema, or remove %2Base64 to send it as text.</source>
+        <translation>Dòng %1: %2 đã được sửa, nhưng không có schema để mã hóa. Hãy chọn topic có schema, hoặc xóa %2Base64 để gửi dưới dạng văn bản.</translation>
+    </message>
+    <message>
+        <source>Line %1: the edited %2 does not match the schema: %3</source>
+        <translation>Dòng %1: %2 đã sửa không khớp với schema: %3</translation>
+    </message>
+    <message>
         <source>The value of record %1 does not match the schema: %2</source>
         <translation>Giá trị của bản ghi %1 không khớp với schema: %2</translation>
     </message>

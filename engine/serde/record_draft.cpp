@@ -1,9 +1,11 @@
 #include "serde/record_draft.h"
 
 #include "base/base64.h"
+#include "serde/export_checksum.h"
 #include "serde/json_tree.h"
 
 #include <charconv>
+#include <fmt/format.h>
 
 namespace serde {
 namespace {
@@ -25,15 +27,35 @@ public:
         const auto coded = it.child_count == 1 ? json_.member(node, "base64") : std::nullopt;
         return coded ? coded_value(*coded) : payload_of(json_.raw(node));
     }
-    /// Reads a member such as "key" or its variant "keyBase64". Returns nullopt if both are missing.
-    std::optional<Payload> member(std::uint32_t object, const std::string& name) {
-        if (const auto found = json_.member(object, name + "Base64")) return coded_value(*found);
-        if (const auto found = json_.member(object, name)) return value(*found);
-        return {};
-    }
-    Payload decoded_form(const std::string& name) const {
-        const auto found = json_.member(0, name);
-        return found && json_.member(0, name + "Base64") ? payload_of(json_.raw(*found)) : std::nullopt;
+    /// Reads "key" or "value" with its variants into the three members that RecordDraft has for it.
+    void part(const std::string& name, Payload& payload, Payload& decoded,
+              std::optional<ExportedOriginal>& original) {
+        const auto text = json_.member(0, name), coded = json_.member(0, name + "Base64");
+        const auto checksum_node = json_.member(0, name + "Checksum");
+        if (coded && checksum_node && !text)
+            conflict = fmt::format("{0} was removed, but {0}Base64 still has it. Remove that too, or remove "
+                                   "{0}Checksum to write those bytes",
+                                   name);
+        if (text || coded) payload = coded ? coded_value(*coded) : value(*text);
+        if (!text || !coded || !payload) return;
+
+        decoded = payload_of(json_.raw(*text));
+        const std::string checksum = checksum_node ? json_.value(*checksum_node) : "";
+        if (checksum == export_checksum(json_.raw(*text), *payload)) return;
+        if (json_.node(*text).kind != JsonKind::null && json_.value(*text) == base::as_text(*payload)) return;
+
+        const bool is_null = json_.node(*text).kind == JsonKind::null;
+        const bool is_ambiguous =
+            checksum.empty() ? is_null : !checksum.ends_with(checksum_of_bytes(*payload));
+        if (is_ambiguous)
+            conflict = fmt::format(
+                "{0} and {0}Base64 disagree. Remove {0}Checksum and the one that must not be written", name);
+
+        if (is_null)
+            decoded.reset();
+        else
+            original = {std::move(*payload), checksum.substr(0, checksum.find('-'))};
+        payload = decoded;
     }
     template <class Number>
     void number(std::string_view name, std::optional<Number>& into) {
@@ -60,6 +82,7 @@ public:
     }
 
     bool good = true;
+    std::string conflict; ///< Set if the two forms of a part do not tell what to write.
 
 private:
     Payload coded_value(std::uint32_t node) {
@@ -73,8 +96,12 @@ private:
         const auto name = pair ? json_.child(node, 0) : json_.member(node, "key");
         good = good && name && json_.node(*name).kind == JsonKind::string;
         if (!good) return;
-        const auto header_value =
-            pair ? value(json_.child(node, 1)) : member(node, "value").value_or(std::nullopt);
+
+        const auto text = pair ? json_.child(node, 1) : json_.member(node, "value");
+        const auto coded = json_.member(node, "valueBase64");
+        const Payload header_value = coded ? coded_value(*coded) : text ? value(*text) : std::nullopt;
+        if (text && coded && value(*text) != header_value)
+            conflict = "value and valueBase64 of a header disagree. Remove the one that must not be written";
         record.headers.emplace_back(json_.value(*name), header_value);
     }
 
@@ -93,13 +120,12 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
                            "every line must be a JSON object such as {\"key\": \"k\", \"value\": \"text\"}");
     RecordReader reader(*json);
     RecordDraft record;
-    record.key = reader.member(0, "key").value_or(std::nullopt);
-    record.value = reader.member(0, "value").value_or(std::nullopt);
-    record.key_json = reader.decoded_form("key");
-    record.value_json = reader.decoded_form("value");
+    reader.part("key", record.key, record.key_json, record.key_original);
+    reader.part("value", record.value, record.value_json, record.value_original);
     reader.headers(record);
     reader.number("timestamp", record.timestamp_ms);
     reader.number("partition", record.partition);
+    if (!reader.conflict.empty()) return base::Error(ErrorCategory::invalid_argument, reader.conflict);
     if (reader.good) return record;
     return base::Error(
         ErrorCategory::invalid_argument,

@@ -1,6 +1,7 @@
 #include "serde/record_file.h"
 
 #include "base/json/literals.h"
+#include "serde/export_checksum.h"
 
 #include <algorithm>
 
@@ -20,7 +21,7 @@ bool is_whole_record(const std::string& line) {
     if (!json) return false;
     std::uint32_t known = 0;
     for (const char* name : {"topic", "partition", "offset", "timestamp", "timestampType", "key", "keyBase64",
-                             "value", "valueBase64", "headers"})
+                             "value", "valueBase64", "keyChecksum", "valueChecksum", "headers"})
         if (json->member(0, name)) ++known;
     return known == json->node(0).child_count;
 }
@@ -82,22 +83,40 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
         auto made = record_of_row(*row);
         if (!made) return made.error();
         record = std::move(*made);
+    } else if (kind_ == Kind::json_lines) {
+        auto made = record_of_json(line);
+        if (!made) return made.error();
+        record = std::move(*made);
     } else {
-        auto whole =
-            kind_ == Kind::json_lines ? parse_json_record(line) : base::Result<RecordDraft>(RecordDraft());
-        const bool is_record =
-            kind_ == Kind::json_lines && !lines_are_values_.value_or(false) && whole && is_whole_record(line);
-        if (!lines_are_values_) lines_are_values_ = !is_record;
-        if (is_record) record = std::move(*whole);
-        if (!is_record) record.value = bytes_of_text(line);
-        if (kind_ == Kind::json_lines && !is_record) {
-            const auto json = JsonTree::parse(std::move(line));
-            if (const auto* problem = std::get_if<Problem>(&json))
-                return line_error("it is not valid JSON: " + phrase(*problem));
-        }
+        record.value = bytes_of_text(line);
     }
     find_key(record);
     return std::optional<RecordDraft>(std::move(record));
+}
+
+base::Result<RecordDraft> RecordFile::record_of_json(const std::string& line) {
+    const auto parsed = JsonTree::parse(line);
+    if (const auto* problem = std::get_if<Problem>(&parsed))
+        return line_error("it is not valid JSON: " + phrase(*problem));
+    const auto has = [&](const char* name) { return std::get<JsonTree>(parsed).member(0, name).has_value(); };
+
+    // A wrongly edited line of an export must not become a value, which would have the old bytes in it.
+    const bool is_whole = is_whole_record(line);
+    const bool is_exported =
+        (has("keyBase64") && has("keyChecksum")) || (has("valueBase64") && has("valueChecksum")) ||
+        (is_whole && (has("keyBase64") || has("valueBase64") || (has("offset") && has("headers"))));
+    auto record = parse_json_record(line);
+    if (is_exported && !record) return line_error(record.error().detail);
+    if (is_exported && !is_whole)
+        return line_error("it is an exported record with unknown fields. Remove them");
+
+    const bool is_record = is_exported || (record && is_whole && !lines_are_values_.value_or(false));
+    if (!lines_are_values_) lines_are_values_ = !is_record;
+    if (is_record) return record;
+
+    RecordDraft bare;
+    bare.value = bytes_of_text(line);
+    return bare;
 }
 
 base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
@@ -141,12 +160,16 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
         return found == column_names_.end() ? nullptr
                                             : &row[static_cast<std::size_t>(found - column_names_.begin())];
     };
-    constexpr std::string_view exported[] = {"topic",          "partition", "offset",       "timestamp",
-                                             "time_utc",       "key",       "key_encoding", "value",
-                                             "value_encoding", "headers",   "key_base64",   "value_base64"};
+    constexpr std::string_view exported[] = {
+        "topic", "partition",      "offset",  "timestamp",  "time_utc",     "key",          "key_encoding",
+        "value", "value_encoding", "headers", "key_base64", "value_base64", "key_checksum", "value_checksum"};
     const bool is_record = column("value") && std::ranges::all_of(column_names_, [&](std::string_view name) {
                                return std::ranges::count(exported, name) > 0;
                            });
+    if (!is_record && column("value_base64") && column("value_encoding"))
+        return line_error(
+            "the file is an export with unknown columns, or without the column value. Restore its columns");
+
     std::string json = "{";
     const auto add = [&](std::string_view name, std::string_view raw) {
         json += json.size() > 1 ? "," : "";
@@ -168,12 +191,20 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
     for (const std::string name : {"key", "value"}) {
         const std::string* text = column(name);
         const std::string* encoding = column(name + "_encoding");
-        if (const std::string* bytes = column(name + "_base64"); bytes && encoding && *encoding == "decoded")
-            add(name + "Base64", quoted(*bytes));
+        const std::string* bytes = column(name + "_base64");
+        const std::string* checksum = column(name + "_checksum");
+        const bool has_bytes =
+            bytes && (!bytes->empty() || (checksum && checksum->ends_with(checksum_of_bytes({}))));
+        const bool decoded = encoding ? *encoding == "decoded" : has_bytes;
+        if (decoded && has_bytes) add(name + "Base64", quoted(*bytes));
+        if (decoded && checksum) add(name + "Checksum", quoted(*checksum));
         if (!text) continue;
-        const bool null = encoding && *encoding == "null";
+
+        const bool null = text->empty() && (decoded || (encoding && *encoding == "null"));
         const bool coded = encoding && *encoding == "base64";
-        const bool decoded = encoding && *encoding == "decoded";
+        if (!null && encoding && *encoding == "null")
+            return line_error(name + " is not empty, but " + name +
+                              "_encoding is null. Clear it, or set the encoding to text");
         add(coded ? name + "Base64" : name, null ? "null" : decoded ? *text : quoted(*text));
     }
     for (const std::string_view name : {"headers", "timestamp", "partition"})
@@ -188,6 +219,7 @@ void RecordFile::find_key(RecordDraft& record) const {
     auto parsed = JsonTree::parse(std::string(base::as_text(record.value_json.value_or(*record.value))));
     const auto* json = std::get_if<JsonTree>(&parsed);
     const auto found = json ? key_->find(*json) : std::nullopt;
+    record.key_original.reset();
     record.key = found ? bytes_of_text(json->value(*found)) : std::nullopt;
 }
 

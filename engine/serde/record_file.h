@@ -30,12 +30,15 @@ public:
     /// Progress in bytes.
     std::int64_t position() const { return position_; }
     std::int64_t size() const { return size_; }
+    /// The line in which the last record ends, from 1.
+    std::int64_t line() const { return line_; }
 
 private:
     static constexpr std::size_t max_line_bytes = std::size_t{64} << 20U;
 
     base::Error line_error(const std::string& what) const;
     bool read_line(std::string& line);
+    base::Result<RecordDraft> record_of_json(const std::string& line);
     /// Reads a CSV row (RFC 4180), which may span lines. Fails on an unclosed quote or an oversized row.
     base::Result<std::vector<std::string>> read_row(std::string line);
     base::Result<RecordDraft> record_of_row(const std::vector<std::string>& row);

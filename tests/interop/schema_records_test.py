@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Filters, copies, samples and load generation with ripariumctl, on records of confluent-kafka's serializers."""
 import json
+import pathlib
+import subprocess
 import unittest
 
 import serializers
 from serializers import ORDER, TYPES
-from server import serve, run_cli
+from server import CTL, Folder, serve, run_cli
 
 
 def order_options(kind):
@@ -40,6 +42,36 @@ class SchemaRecords(unittest.TestCase):
         self.assertEqual([json.loads(line)['value'] for line in exported.splitlines()], [ORDER] * 3)
         self.ctl('produce', 'copy', '--json', stdin=exported)
         self.assertEqual(self.ctl('consume', 'copy', '--raw', '--format', '%s').stdout, b''.join(self.records))
+
+    def test_an_edited_export_is_written_as_edited_with_its_schema(self):
+        self.create('original', self.records)
+        self.create('edited')
+        lines = [json.loads(line) for line in self.ctl('consume', 'original', '-o', 'json').stdout.splitlines()]
+        changed = {**ORDER, 'id': 'new'}
+        edits = [{**line, 'value': changed, 'key': changed, 'keyBase64': line['valueBase64'], 'keyChecksum': line['valueChecksum']}
+                 for line in lines]
+
+        self.ctl('produce', 'edited', '--json', stdin='\n'.join(json.dumps(line, sort_keys=True) for line in lines + edits))
+
+        written = [json.loads(line) for line in self.ctl('consume', 'edited', '-o', 'json').stdout.splitlines()]
+        self.assertEqual([line['valueBase64'] for line in written[:3]], [line['valueBase64'] for line in lines])
+        self.assertEqual([(line['key'], line['value']) for line in written[3:]], [(changed, changed)] * 3)
+
+    def test_an_edit_that_cannot_be_encoded_leaves_the_topic_unchanged(self):
+        self.create('exported', self.records[:1])
+        self.create('unchanged')
+        line = self.ctl('consume', 'exported', '-o', 'json').stdout
+        wrong = line.replace(b'-250', b'true', 1)
+        folder = pathlib.Path(self.enterContext(Folder()))
+        (folder / 'records.jsonl').write_bytes(line * 5000 + wrong)
+        (folder / 'seeded.yaml').write_text('topics:\n  - name: unchanged\n    seed: records.jsonl\n')
+
+        self.assertIn(b'$.total.cents', self.ctl('produce', 'unchanged', '--json', stdin=line + wrong, code=1).stderr)
+        with open(folder / 'records.jsonl') as file:
+            done = subprocess.run([CTL, 'produce', 'unchanged', '--json', '-d', self.data_dir], stdin=file, capture_output=True, check=False)
+        self.assertIn(b'record 5001', done.stderr)
+        self.assertIn(b'line 5001: value was edited', self.ctl('apply', '-f', folder / 'seeded.yaml', '--yes', code=None).stderr)
+        self.assertEqual(self.ctl('consume', 'unchanged').stdout, b'')
 
     def test_an_unknown_id_is_explained(self):
         record = b'\0\0\0\x03\xe7\x06abc'

@@ -239,6 +239,32 @@ private slots:
         QCOMPARE(formAfterRestart(outage, true), Form::text);
         QVERIFY(!formAfterRestart(outage));
     }
+    void an_edited_export_is_encoded_or_nothing_is_sent() {
+        const QByteArray line = ui::recordAsJsonLine(rig::record(0, 1, "k", framed), {{}, "{\"n\":5}"});
+        for (const auto& [edit, hasSchema, isSent] :
+             {std::tuple("\"n\":6", true, true), std::tuple("\"n\":[]", true, false),
+              std::tuple("\"n\":6", false, false)}) {
+            QTemporaryFile file(QDir::tempPath() + u"/XXXXXX.jsonl"_s);
+            QVERIFY(file.open());
+            file.write(line + QByteArray(line).replace("\"n\":5", edit));
+            file.flush();
+
+            rig::Context context;
+            if (hasSchema) addRegistry(context);
+            ui::SendManyDialog dialog(*context.cluster, u"orders"_s, file.fileName());
+            dialog.show();
+            if (hasSchema) answerLookups(context, found);
+            QTRY_VERIFY(dialog.submitButton()->isEnabled());
+            dialog.submit();
+
+            const auto sent = context.sent<api::ProduceRecords>();
+            QCOMPARE(sent.empty(), !isSent);
+            QCOMPARE(labelsOf(dialog).contains(u"Line 2: "_s), !isSent);
+            if (!isSent) continue;
+            QCOMPARE(base::as_text(sent[0].second.records.at(0).value.value()), framed);
+            QCOMPARE(base::as_text(sent[0].second.records.at(1).value.value()), framed.substr(0, 5) + '\x0c');
+        }
+    }
     void a_file_is_encoded_with_the_subject_up_to_its_first_invalid_record() {
         QTemporaryFile file;
         QVERIFY(file.open());

@@ -4,6 +4,7 @@
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/records/record_import.h"
 #include "app/ctl/records/record_schemas.h"
 #include "app/ctl/records/record_text.h"
 #include "app/ctl/table.h"
@@ -16,6 +17,7 @@
 #include <iostream>
 #include <limits>
 #include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace ctl {
@@ -94,13 +96,10 @@ base::Result<client::ProducerRecord> encode_record(const ProduceOptions& options
 }
 
 base::Result<client::ProducerRecord> parse_input_record(const ProduceOptions& options,
-                                                        std::string_view text) {
+                                                        RecordImporter& importer, std::string_view text) {
     client::ProducerRecord record = options.prototype;
     if (options.as_json) {
-        if (const auto read = parse_json_record(text, record, options.key_encoder.has_value(),
-                                                options.value_encoder.has_value());
-            !read)
-            return read.error();
+        if (const auto read = importer.parse(text, record); !read) return read.error();
         return record;
     }
     const auto at = options.separator.empty() ? std::string_view::npos : text.find(options.separator);
@@ -134,6 +133,19 @@ public:
         } while (!ended_ && text.size() - before < enough && ::poll(&more, 1, 0) > 0);
         return !ended_;
     }
+    /// Like read(), but waits a moment for more, so that a piped export is checked as a whole.
+    bool read_ahead(std::string& text) {
+        constexpr std::size_t max_bytes = 64 << 20;
+        constexpr int pause_ms = 250;
+        read(text);
+
+        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+        pollfd more{STDIN_FILENO, POLLIN, 0};
+        while (!ended_ && text.size() < max_bytes && std::chrono::steady_clock::now() < deadline &&
+               ::poll(&more, 1, pause_ms) > 0)
+            read(text);
+        return !ended_;
+    }
     int read_error() const { return read_error_; }
 
 private:
@@ -143,8 +155,26 @@ private:
 
 class RecordSender {
 public:
-    RecordSender(client::WaitingClient& client, const ProduceOptions& options)
-        : client_(client), options_(options) {}
+    enum class Mode { send, check_only };
+
+    RecordSender(const Invocation& call, client::WaitingClient& client, const ProduceOptions& options,
+                 Mode mode)
+        : client_(client), options_(options), importer_(call), mode_(mode) {}
+
+    /// Reads standard input to its end. Prints the error and returns false on failure.
+    bool send_input() {
+        StdinReader input;
+        std::string text;
+        for (bool more = true; more;) {
+            more = options_.as_json && record_number_ == 0 ? input.read_ahead(text) : input.read(text);
+            if (options_.whole && more) continue;
+            if (!send_complete_records(text, !more)) return false;
+        }
+
+        if (input.read_error() == 0) return true;
+        report_failure(fmt::format("standard input cannot be read: {}.", std::strerror(input.read_error())));
+        return false;
+    }
 
     /// Sends and removes the complete records in `text`. If `last`, the final one needs no delimiter. Prints
     /// the error and returns false on failure.
@@ -155,10 +185,10 @@ public:
             const auto end = options_.whole ? std::string_view::npos : rest.find(options_.end);
             if (end == std::string_view::npos && !last) break;
             ++record_number_;
-            auto record = parse_input_record(options_, rest.substr(0, end));
+            auto record = parse_input_record(options_, importer_, rest.substr(0, end));
             if (record) record = encode_record(options_, std::move(*record));
             if (!record) {
-                send(std::move(records));
+                if (!options_.as_json) send(std::move(records));
                 return report_failure(
                            fmt::format("record {}: {}.{}", record_number_, record.error().detail, written())),
                        false;
@@ -185,6 +215,8 @@ public:
     }
 
     bool send(std::vector<client::ProducerRecord> records) {
+        if (mode_ == Mode::check_only) return true;
+
         const client::ProduceAllResult done =
             client_.wait(client::produce_idempotent(*client_, std::move(records), producer_));
         records_written_ += done.written;
@@ -200,6 +232,9 @@ public:
     }
 
     int report_total() const {
+        if (importer_.edits() > 0)
+            report_done(fmt::format("Edited keys and values that were encoded with their schema: {}.",
+                                    importer_.edits()));
         return report_done(fmt::format("Produced {} to {}.", pluralize(records_written_, "record"),
                                        options_.prototype.topic));
     }
@@ -208,13 +243,15 @@ private:
     std::string written() const {
         return records_written_ == 0
                    ? " Nothing was written."
-                   : fmt::format(" {} before it {} written.", pluralize(records_written_, "record"),
+                   : fmt::format(" The first {} {} written.", pluralize(records_written_, "record"),
                                  records_written_ == 1 ? "was" : "were");
     }
 
     client::WaitingClient& client_;
     const ProduceOptions& options_;
     client::ProducerSequences producer_;
+    RecordImporter importer_;
+    Mode mode_;
     std::int64_t record_number_ = 0, records_written_ = 0;
 };
 
@@ -237,24 +274,24 @@ int produce(const Invocation& call) {
     if (!client) return client.error();
     if (const int code = read_encoder(call, "key", options->key_encoder)) return code;
     if (const int code = read_encoder(call, "value", options->value_encoder)) return code;
-    RecordSender sender(**client, *options);
+    RecordSender sender(call, **client, *options, RecordSender::Mode::send);
     if (call.has("--tombstone"))
         return sender.send_generated(1, nullptr) ? sender.report_total() : exit_failed;
     base::Rng rng = base::Rng::from_system();
     if (options->samples > 0)
         return sender.send_generated(options->samples, &rng) ? sender.report_total() : exit_failed;
     if (::isatty(STDIN_FILENO)) std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
-    StdinReader input;
-    std::string text;
-    for (bool more = true; more;) {
-        more = input.read(text);
-        if (options->whole && more) continue;
-        if (!sender.send_complete_records(text, !more)) return exit_failed;
+
+    // A file can be read twice, so a wrong line in it leaves the topic unchanged.
+    struct stat input{};
+    if (options->as_json && ::fstat(STDIN_FILENO, &input) == 0 && S_ISREG(input.st_mode)) {
+        const off_t start = ::lseek(STDIN_FILENO, 0, SEEK_CUR);
+        if (!RecordSender(call, **client, *options, RecordSender::Mode::check_only).send_input())
+            return exit_failed;
+        if (::lseek(STDIN_FILENO, start, SEEK_SET) < 0)
+            return report_failure("standard input cannot be read again. Pass it through a pipe.");
     }
-    if (input.read_error() != 0)
-        return report_failure(
-            fmt::format("standard input cannot be read: {}.", std::strerror(input.read_error())));
-    return sender.report_total();
+    return sender.send_input() ? sender.report_total() : exit_failed;
 }
 
 } // namespace
@@ -269,7 +306,7 @@ Commands produce_commands() {
           {"--partition", "N", "Produce to this partition (default: chosen by key)"},
           {"--acks", "all|1|0", "Acknowledgements required for each write (default: all)"},
           {"--compression", "none|gzip|snappy|lz4|zstd", "Compression codec for batches (default: none)"},
-          {"--json", "", "Read one JSON object per line, in the format of `consume -o json`"},
+          {"--json", "", "Read one JSON object per line, in the format of `consume -o json`; an edited key or value is encoded with its schema"},
           {"--value-subject", "NAME", "Encode each value, given as JSON, with this subject's schema"},
           {"--value-version", "N", "Use this version of the value's subject (default: latest)"},
           {"--value-message", "NAME", "Use this Protobuf message for values (default: the first)"},

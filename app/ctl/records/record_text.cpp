@@ -3,8 +3,7 @@
 #include "base/base64.h"
 #include "base/json/literals.h"
 #include "base/utf8.h"
-#include "serde/record_draft.h"
-#include "serde/record_file.h"
+#include "serde/export_checksum.h"
 
 #include <algorithm>
 #include <array>
@@ -55,12 +54,21 @@ void append_key_or_value_json(std::string& out, std::string_view name,
                               const std::optional<serde::Decoded>& read) {
     const bool was_read = buffer && read && read->tried.empty();
     if (!was_read) return append_bytes(out, buffer ? std::optional(buffer->bytes()) : std::nullopt);
+
+    const std::size_t start = out.size();
     if (read->tree())
         std::ranges::replace_copy_if(
             read->text, std::back_inserter(out), [](char c) { return c == '\n' || c == '\r'; }, ' ');
     else
         base::append_json_text(out, read->text);
-    if (read->frame) out += fmt::format(R"(,"{}Base64":"{}")", name, base::to_base64(buffer->bytes()));
+
+    const bool is_verbatim =
+        !read->frame && (read->format == serde::Format::text || read->format == serde::Format::json);
+    if (is_verbatim) return;
+
+    const std::string checksum = serde::export_checksum(std::string_view(out).substr(start), buffer->bytes());
+    out += fmt::format(R"(,"{0}Base64":"{1}","{0}Checksum":"{2}")", name, base::to_base64(buffer->bytes()),
+                       checksum);
 }
 
 std::string headers_text(const client::ScanRecord& record) {
@@ -187,26 +195,6 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
         out += ']';
     }
     out += "]}\n";
-}
-
-base::Result<> parse_json_record(std::string_view line, client::ProducerRecord& record, bool key_as_json,
-                                 bool value_as_json) {
-    auto draft = serde::parse_json_record(line);
-    if (!draft) return draft.error();
-    if (!serde::is_whole_record(std::string(line)))
-        return Error(ErrorCategory::invalid_argument,
-                     "it has unknown fields; without --json the whole line is the value");
-    if (key_as_json && draft->key_json) draft->key = draft->key_json;
-    if (value_as_json && draft->value_json) draft->value = draft->value_json;
-    if (draft->key) record.key = std::move(draft->key);
-    record.value = std::move(draft->value);
-    if (draft->timestamp_ms) record.timestamp_ms = draft->timestamp_ms;
-    for (auto& [name, value] : draft->headers) {
-        client::RecordHeader& header = record.headers.emplace_back();
-        header.key = std::move(name);
-        header.value = std::move(value);
-    }
-    return {};
 }
 
 } // namespace ctl

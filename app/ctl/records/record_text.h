@@ -30,14 +30,10 @@ private:
 };
 
 /// Appends one JSON object and a newline. Decoded JSON is embedded as JSON. Bytes that are not UTF-8 are
-/// written as {"base64": "..."}, and a framed payload also as "keyBase64" or "valueBase64", so nothing is
-/// lost.
+/// written as {"base64": "..."}, and a decoded payload also as "keyBase64" or "valueBase64" with a checksum,
+/// so nothing is lost.
 void append_json(std::string& out, std::string_view topic, const client::ScanRecord& record,
                  const DecodedKeyValue& read);
-/// The inverse of append_json(): parses `line` into `record` (see serde/record_draft.h). `key_as_json` and
-/// `value_as_json` select the decoded form of a framed payload instead of its bytes.
-base::Result<> parse_json_record(std::string_view line, client::ProducerRecord& record, bool key_as_json,
-                                 bool value_as_json);
 
 std::vector<base::Byte> to_byte_vector(std::string_view text);
 

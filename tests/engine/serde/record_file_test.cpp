@@ -1,10 +1,13 @@
 #include "samples.h"
+#include "serde/export_checksum.h"
 #include "serde/record_file.h"
 #include "support/test_program.h"
 
 using serde::Payload;
 using serde::RecordDraft;
 using serde::RecordFile;
+
+#include <set>
 
 namespace {
 
@@ -80,6 +83,39 @@ private slots:
                       "3,7,1,x,,null,/w==,base64,\"[{\"\"key\"\":\"\"a\"\",\"\"value\"\":\"\"b\"\"}]\"\r\n",
                       RecordFile::Kind::csv),
                  std::string("null=\xff;"));
+    }
+    void the_checksum_of_an_export_ignores_only_formatting() {
+        QCOMPARE(serde::checksum_of_json(R"({"a":[1.50,100,-0.01],"b":"/"})"),
+                 serde::checksum_of_json(R"({"b": "\/", "a": [1.5, 1E+2, -1e-2]})"));
+
+        std::set<std::string> seen;
+        for (const char* json : {"1", "10", "-1", "0.1", "\"1\"", "[1,2]", "[2,1]", "[[1],2]", "[]", "{}",
+                                 "null", "\"null\"", "9007199254740993", "9007199254740992"})
+            QVERIFY2(seen.insert(serde::checksum_of_json(json)).second, json);
+    }
+    void an_edited_export_never_gives_its_old_bytes() {
+        const std::string checksum = serde::export_checksum("[1]", base::as_bytes(std::string_view("old")));
+        const auto json = [&](const std::string& members) {
+            return read("{\"value\":\"v\",\"keyBase64\":\"b2xk\",\"keyChecksum\":\"" + checksum + '"' +
+                            members + '}',
+                        RecordFile::Kind::json_lines);
+        };
+        QCOMPARE(json(R"(,"key":[ 1 ])"), "old=v;");
+        QCOMPARE(json(R"(,"key":[2])"), "[2]=v;");
+        QCOMPARE(json(R"(,"key":null)"), "null=v;");
+        for (const char* members :
+             {"", R"(,"key":[1],"keyBase64":"bmV3")", R"(,"key":[2],"note":1)",
+              R"(,"key":[1],"headers":[{"key":"h","value":"new","valueBase64":"b2xk"}])"})
+            QVERIFY2(json(members).starts_with("line 1: "), members);
+
+        const auto csv = [&](const std::string& cells) {
+            return read("value,value_encoding,value_base64,value_checksum\n" + cells + ',' + checksum,
+                        RecordFile::Kind::csv);
+        };
+        QCOMPARE(csv("[1],decoded,b2xk"), "null=old;");
+        QCOMPARE(csv("[2],decoded,b2xk"), "null=[2];");
+        QCOMPARE(csv("[2],decoded,"), "null=[2];");
+        QVERIFY(csv("new,null,").starts_with("line 2: "));
     }
     void an_invalid_record_is_rejected() {
         for (const char* line :

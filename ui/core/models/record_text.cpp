@@ -1,6 +1,7 @@
 #include "ui/core/models/record_text.h"
 
 #include "base/json/members.h"
+#include "serde/export_checksum.h"
 
 #include <QDateTime>
 
@@ -49,6 +50,11 @@ base::JsonArray headersOf(const api::Record& record) {
         headers.push_back(std::move(entry));
     }
     return headers;
+}
+
+QByteArray exportChecksum(const std::optional<base::Buffer>& part, const QByteArray& json) {
+    if (json.isEmpty()) return {};
+    return QByteArray::fromStdString(serde::export_checksum(json.toStdString(), bytesOf(part)));
 }
 
 QByteArray csvBytes(const std::optional<base::Buffer>& part, const QByteArray& json) {
@@ -119,6 +125,7 @@ QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decode
         if (json.isEmpty()) return putBytesField(object, name.toStdString(), !part, bytesOf(part));
         verbatim += ",\"" + name + "\":" + json + ",\"" + name + "Base64\":\"" +
                     asQByteArray(bytesOf(part)).toBase64() + '"';
+        verbatim += ",\"" + name + "Checksum\":\"" + exportChecksum(part, json) + '"';
     };
     object["headers"] = headersOf(record);
     put("key", record.key, decoded.key);
@@ -132,7 +139,7 @@ QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decode
 
 QByteArray recordCsvHeader() {
     return "partition,offset,timestamp,time_utc,key,key_encoding,value,value_encoding,headers,key_base64,"
-           "value_base64\r\n";
+           "value_base64,key_checksum,value_checksum\r\n";
 }
 
 QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded) {
@@ -146,6 +153,7 @@ QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded
     if (!record.headers.empty()) line += csvField(QString::fromStdString(base::json_text(headersOf(record))));
     line += ',' + (decoded.key.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.key)).toBase64());
     line += ',' + (decoded.value.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.value)).toBase64());
+    line += ',' + exportChecksum(record.key, decoded.key) + ',' + exportChecksum(record.value, decoded.value);
     return line + "\r\n";
 }
 

@@ -180,7 +180,10 @@ void SendManyDialog::startJob() {
     job_ = new Sending(cluster_, path_ ? makeFileSource(openFile()) : makeResendSource(recordsToResend_),
                        settings(), this);
     connect(job_, &Sending::progressChanged, this, &SendManyDialog::showProgress);
-    job_->start();
+    if (path_)
+        job_->startAfterChecking(std::make_shared<serde::RecordFile>(openFile()));
+    else
+        job_->start();
     showProgress();
 }
 

@@ -4,6 +4,7 @@
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
 
+#include <QTimer>
 #include <algorithm>
 
 namespace ui {
@@ -18,6 +19,27 @@ bool hasSchemaId(base::Bytes payload, std::optional<base::Bytes> header) {
     if (!frame || frame->framing == serde::Framing::avro_single_object) return false;
     const auto* number = std::get_if<std::int32_t>(&frame->id);
     return !number || *number > 0;
+}
+
+QString encodingErrorText(const serde::SchemaError& error) {
+    return qt(serde::describe({.message = error.message, .path = error.path})).left(300);
+}
+
+api::ProduceRecord recordOfDraft(serde::RecordDraft draft) {
+    api::ProduceRecord record;
+    record.key = std::move(draft.key);
+    record.value = std::move(draft.value);
+    record.partition = draft.partition;
+    record.timestamp_ms = draft.timestamp_ms;
+
+    // An edited part is JSON, so the header with the schema of its old bytes no longer applies.
+    for (auto& [name, value] : draft.headers) {
+        const bool isOutdated =
+            (draft.key_original && name == schema_header_name(serde::RecordPart::key)) ||
+            (draft.value_original && name == schema_header_name(serde::RecordPart::value));
+        if (!isOutdated) record.headers.push_back({std::move(name), std::move(value)});
+    }
+    return record;
 }
 
 class ResendSource : public RecordSource {
@@ -54,13 +76,7 @@ public:
             auto read = file_.next();
             if (!read) return qt(read.error().detail);
             if (!*read) return {};
-            api::ProduceRecord& record = into.emplace_back();
-            record.key = std::move((*read)->key);
-            record.value = std::move((*read)->value);
-            record.partition = (*read)->partition;
-            record.timestamp_ms = (*read)->timestamp_ms;
-            for (auto& [name, value] : (*read)->headers)
-                record.headers.push_back({std::move(name), std::move(value)});
+            const api::ProduceRecord& record = into.emplace_back(recordOfDraft(std::move(**read)));
             size += record.value ? std::ssize(*record.value) : 0;
         }
         return {};
@@ -98,9 +114,7 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
         if (!encoded)
             return (isKey ? tr("The key of record %1 does not match the schema: %2")
                           : tr("The value of record %1 does not match the schema: %2"))
-                .arg(format::number(number),
-                     qt(serde::describe({.message = encoded.error().message, .path = encoded.error().path}))
-                         .left(300));
+                .arg(format::number(number), encodingErrorText(encoded.error()));
         payload = std::move(*encoded);
     }
     return {};
@@ -109,6 +123,40 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
 Sending::Sending(ClusterContext& cluster, std::unique_ptr<RecordSource> source, Settings settings,
                  QObject* parent)
     : QObject(parent), cluster_(cluster), source_(std::move(source)), settings_(std::move(settings)) {}
+
+/// Reads one chunk in each turn of the event loop, so that the window stays responsive.
+void Sending::startAfterChecking(const std::shared_ptr<serde::RecordFile>& file) {
+    if (stopping_) return finish({});
+
+    for (const std::int64_t end = file->position() + maxChunkBytes; file->position() < end;) {
+        auto draft = file->next();
+        if (!draft) return finish(qt(draft.error().detail));
+        if (!*draft) return start();
+
+        const QString problem = editProblem(**draft, file->line());
+        if (!problem.isEmpty()) return finish(problem);
+    }
+    QTimer::singleShot(0, this, [this, file] { startAfterChecking(file); });
+}
+
+QString Sending::editProblem(const serde::RecordDraft& draft, qint64 line) const {
+    for (const bool isKey : {true, false}) {
+        if (!(isKey ? draft.key_original : draft.value_original)) continue;
+
+        const QString member = QString::fromLatin1(isKey ? "key" : "value");
+        const auto& encoder = isKey ? settings_.keys : settings_.values;
+        if (!encoder)
+            return tr("Line %1: %2 was edited, but there is no schema to encode it. Choose a topic with a "
+                      "schema, or remove %2Base64 to send it as text.")
+                .arg(format::number(line), member);
+
+        const auto encoded = encoder->encode(base::as_text(isKey ? *draft.key : *draft.value));
+        if (!encoded)
+            return tr("Line %1: the edited %2 does not match the schema: %3")
+                .arg(format::number(line), member, encodingErrorText(encoded.error()));
+    }
+    return {};
+}
 
 void Sending::finish(const QString& failure) {
     finished_ = true;

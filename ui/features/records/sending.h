@@ -42,6 +42,9 @@ public:
             QObject* parent);
 
     void start() { sendChunk(); }
+    /// First reads all of `file`, which is that of the source. Sends nothing if it has a malformed line, or
+    /// an edit of an export that cannot be encoded.
+    void startAfterChecking(const std::shared_ptr<serde::RecordFile>& file);
     /// Stops after the records in flight.
     void stop() { stopping_ = true; }
     bool isFinished() const { return finished_; }
@@ -56,6 +59,7 @@ signals:
     void progressChanged();
 
 private:
+    QString editProblem(const serde::RecordDraft& draft, qint64 line) const;
     void sendChunk();
     void finish(const QString& failure);
 

@@ -24,6 +24,11 @@ base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& 
         auto record = file.next();
         if (!record) return invalid(record.error().detail);
         if (!*record) return records;
+        if ((*record)->key_original || (*record)->value_original)
+            return invalid(fmt::format("line {0}: {1} was edited, or {1}Checksum is missing, and a seed is "
+                                       "not encoded with a schema. Load the file with 'ripariumctl produce "
+                                       "--json' and export it again, or remove {1}Base64 to write plain JSON",
+                                       file.line(), (*record)->key_original ? "key" : "value"));
         records.push_back(std::move(**record));
     }
     return invalid("a seed has at most 64 MiB and 1,000,000 records. Load more with 'ripariumctl produce'");
