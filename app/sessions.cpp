@@ -6,6 +6,7 @@
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/addresses.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "ui/core/bridge/run_in_pool.h"
@@ -29,6 +30,14 @@ bool isServed(const QString& dataDir) {
     ::getsockopt(*socket, SOL_SOCKET, SO_PEERCRED, &peer, &size);
     ::close(*socket);
     return peer.pid != ::getpid();
+}
+
+base::Result<api::ClusterLayout> loadLayout(const QString& path) {
+    if (QFileInfo(path).isDir()) return local::load_stored_layout(pathOf(path));
+
+    const auto supported = local::check_folder_format(local::default_data_dir(pathOf(path)));
+    if (!supported) return supported.error();
+    return local::load_document(pathOf(path));
 }
 
 std::unique_ptr<api::Session> makeSession(const api::ClusterLayout& layout, const QString& document,
@@ -64,10 +73,7 @@ void removeCluster(const QString& document, const QString& dataDir, QObject* con
 
 ui::SessionFactory engineSessions() {
     ui::SessionFactory factory;
-    factory.load = [](const QString& path) {
-        return QFileInfo(path).isDir() ? local::load_stored_layout(pathOf(path))
-                                       : local::load_document(pathOf(path));
-    };
+    factory.load = loadLayout;
     factory.save = [](const QString& path, const api::ClusterLayout& layout) {
         return local::save_document(pathOf(path), layout);
     };

@@ -23,7 +23,9 @@ base::Result<api::ClusterRef> parse_cluster_reference(std::string_view name) {
         return api::ClusterRef{*data_dir, {}};
     }
     // A folder that holds no cluster must not hide a running cluster of the same name.
-    const std::filesystem::path data_dir = local::resolve_data_dir(name);
+    const auto supported = supported_data_dir(name);
+    if (!supported) return supported.error();
+    const std::filesystem::path data_dir = *supported;
     std::error_code ignored;
     if (!name.empty() &&
         (data_dir != name || std::filesystem::exists(data_dir / local::node_list_name, ignored)))

@@ -8,6 +8,7 @@
 #include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/admin_connection.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
 #include <algorithm>
@@ -169,6 +170,12 @@ base::Result<ClusterSelection> compute_selection(const Invocation& call) {
 
 } // namespace
 
+base::Result<std::string> supported_data_dir(std::string_view path) {
+    const std::filesystem::path folder = local::resolve_data_dir(path);
+    if (const auto supported = local::check_folder_format(folder); !supported) return supported.error();
+    return folder.string();
+}
+
 base::Result<std::string> find_data_dir(const std::string& named, NameMatch match) {
     const std::filesystem::path folder = local::resolve_data_dir(named);
     const bool is_path =
@@ -197,8 +204,11 @@ base::Result<std::string> find_data_dir(const std::string& named, NameMatch matc
 
 base::Result<std::string> named_data_dir_of(const Invocation& call) {
     const std::string named = option_or_variable(call, "--data-dir", data_dir_variable);
-    if (!named.empty() && call.has("--data-dir")) return find_data_dir(named, NameMatch::best);
-    if (!named.empty()) return local::resolve_data_dir(named).string();
+    if (!named.empty() && call.has("--data-dir")) {
+        const auto found = find_data_dir(named, NameMatch::best);
+        return found ? supported_data_dir(*found) : found;
+    }
+    if (!named.empty()) return supported_data_dir(named);
     std::string cause;
     if (!call.has("--data-dir") && std::getenv(data_dir_variable))
         cause = fmt::format(", because {} is set but empty", data_dir_variable);
@@ -213,7 +223,7 @@ base::Result<std::string> default_data_dir() {
     const char* const named = std::getenv(data_dir_variable);
     if (!named) return find_only_running_cluster(false);
     if (!*named) return selection_error(fmt::format("{} is set but empty.", data_dir_variable));
-    return local::resolve_data_dir(named).string();
+    return supported_data_dir(named);
 }
 
 base::Result<std::string> data_dir_of(const Invocation& call) {

@@ -32,6 +32,8 @@ enum class NameMatch {
 };
 /// Resolves a data folder, a cluster file, its folder, or the name of one of the user's clusters.
 base::Result<std::string> find_data_dir(const std::string& named, NameMatch match);
+/// Returns the data folder of a path or a cluster file. Fails if it has a later format version.
+base::Result<std::string> supported_data_dir(std::string_view path);
 /// Selects an external cluster only if the command's target allows one. Every call in a process gives the
 /// same result, so that a confirmation and the change apply to the same cluster.
 base::Result<ClusterSelection> select_cluster(const Invocation& call);

@@ -35,7 +35,8 @@ MaybeSecrets secrets_of(const Invocation& call) {
     if (!data_dir) return usage_error(data_dir.error().detail);
     if (const auto own = local::check_not_attached(*data_dir); !own)
         return report_failure(own.error().detail);
-    if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
+    if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
+        return report_failure(safe.error().detail);
     std::error_code error;
     if (!fs::exists(fs::path(*data_dir) / local::node_list_name, error))
         return report_failure(fmt::format("{} is not the data folder of a cluster.", *data_dir));

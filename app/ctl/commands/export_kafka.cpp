@@ -27,7 +27,8 @@ base::Result<api::ExportKafkaResponse> export_with_progress(const std::string& d
 int export_kafka(const Invocation& call) {
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
-    if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
+    if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
+        return report_failure(safe.error().detail);
     if (call.has("--master-key"))
         if (const int code = decrypt(call); code != 0) return code;
     const auto written = export_with_progress(*data_dir);

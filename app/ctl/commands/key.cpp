@@ -30,7 +30,8 @@ MaybeAtRest at_rest_of(const Invocation& call, bool must_be_stopped = false) {
     if (!data_dir) return usage_error(data_dir.error().detail);
     if (const auto own = local::check_not_attached(*data_dir); !own)
         return report_failure(own.error().detail);
-    if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
+    if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
+        return report_failure(safe.error().detail);
     local::AtRest keys(*data_dir, call.value("--master-key").value_or(""), clock);
     if (!keys.is_encrypted())
         return report_failure(fmt::format(

@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "session/local/topology/timings.h"
@@ -60,7 +61,7 @@ void approve_serve_options(const Invocation& call, api::ListenerReach reach,
                 data_dir, {{setting.substr(0, equals), setting.substr(equals + 1)}});
     if (data_dir.empty() || !(opens_ports || store || advertised || call.has("--connect"))) return;
     // An unapproved symbolic link would pass the approvals to another folder. The start reports the link.
-    if (!local::check_symlinks(data_dir)) return;
+    if (!local::check_safe_to_write(data_dir)) return;
     if (opens_ports) local::ApprovalStore().grant(local::reach_approval(data_dir, reach));
     if (advertised) local::ApprovalStore().grant(*advertised);
     if (store) local::ApprovalStore().grant(local::remote_store_approval(data_dir, *store));
@@ -156,6 +157,8 @@ boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
         for (const api::Approval& approval : local::declared_connector_approvals(file))
             local::ApprovalStore().grant(approval);
     if (!file.empty() && data_dir.empty()) data_dir = local::default_data_dir(file);
+    if (const auto supported = local::check_folder_format(data_dir); !supported)
+        return report_failure(supported.error().detail);
     approve_serve_options(call, arguments.serve_options.layout.listeners.reach, data_dir);
     return arguments;
 }

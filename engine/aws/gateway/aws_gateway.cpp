@@ -66,7 +66,7 @@ base::Result<> AwsGateway::open() {
     options_.upstream = *upstream_url;
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
-    if (const auto safe = local::check_symlinks(options_.folder); !safe) return safe;
+    if (const auto safe = local::check_safe_to_write(options_.folder); !safe) return safe;
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
     storage::restrict_to_owner(options_.folder);
     auto lock = disk_.lock(options_.folder / ".lock");

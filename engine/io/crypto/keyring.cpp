@@ -157,7 +157,7 @@ std::string Keyring::text() const {
             one["delete_at_ms"] = entry.metadata.delete_at_ms;
         keys.push_back(std::move(one));
     }
-    return json::serialize(json::object{{"version", 1},
+    return json::serialize(json::object{{"version", keyring_version},
                                         {"master", master_fingerprint(master_)},
                                         {"current", current_},
                                         {"enforced", enforced_},
@@ -200,6 +200,11 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
     const json::value whole = json::parse(json::string_view(text), error);
     if (error || !whole.is_object()) return corrupt_keyring();
     const json::object& object = whole.as_object();
+    if (const json::value* version = object.if_contains("version"); version && *version != keyring_version)
+        return base::Error(
+            ErrorCategory::not_supported,
+            "The keyring was written by a newer Riparium. Nothing was changed. Update Riparium");
+
     const json::value *name = object.if_contains("master"), *keys = object.if_contains("keys"),
                       *current = object.if_contains("current");
     if (!name || !keys || !current || !name->is_string() || !keys->is_array() || !current->is_int64())

@@ -19,6 +19,9 @@
 
 namespace crypto {
 
+/// The format version of Keyring::text().
+inline constexpr std::int64_t keyring_version = 1;
+
 /// 256 secret bits that are wiped from memory when they are no longer needed.
 class SecretKey {
 public:

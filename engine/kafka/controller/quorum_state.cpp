@@ -35,6 +35,8 @@ base::Result<std::optional<QuorumState>> read_quorum_state(storage::Disk& disk, 
     const json::value parsed = json::parse(base::as_text(*content), error);
     if (error || !parsed.is_object())
         return unreadable_state_error(path, error ? error.message() : "not an object");
+    if (json_int32_field(parsed.as_object(), "data_version") > max_quorum_state_version)
+        return unreadable_state_error(path, "its data_version is of a newer release");
     const auto epoch = json_int32_field(parsed.as_object(), "leaderEpoch");
     const auto leader = json_int32_field(parsed.as_object(), "leaderId");
     if (!epoch || !leader) return unreadable_state_error(path, "leaderEpoch and leaderId are missing");

@@ -11,6 +11,9 @@
 
 namespace controller {
 
+/// The highest "data_version" that can be read. Source: Kafka's QuorumStateData.json.
+inline constexpr std::int32_t max_quorum_state_version = 1;
+
 struct QuorumState {
     base::BrokerId leader = base::no_broker;
     base::LeaderEpoch epoch{0};

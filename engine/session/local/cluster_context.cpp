@@ -51,7 +51,7 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
         return base::Error(base::ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
     // A link would redirect the lock files, and any approval that the caller grants.
-    if (auto safe = fleet ? base::Result<>() : check_symlinks(data_dir.path()); !safe) return safe;
+    if (auto safe = fleet ? base::Result<>() : check_safe_to_write(data_dir.path()); !safe) return safe;
     if (!fleet && !options.document.empty() && !is_hand_written(options.document)) {
         auto stored = load_document(options.document);
         if (!stored) return stored.error();

@@ -15,6 +15,7 @@
 #include "session/local/tiered/remote_store_factory.h"
 #include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_lifecycle.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
 #include "session/local/topology/node_list.h"
@@ -28,8 +29,6 @@ namespace local {
 namespace fs = std::filesystem;
 
 namespace {
-
-constexpr const char* own_account_folder = "aws";
 
 /// Whether `name` is `prefix`, a number and `suffix`.
 bool is_numbered_name(std::string_view name, std::string_view prefix, std::string_view suffix = {}) {
@@ -182,8 +181,8 @@ bool holds_cluster(const fs::path& data_dir) {
         std::error_code error;
         return is_regular_file(fs::symlink_status(data_dir / name, error));
     };
-    return (has_file(node_list_name) && load_node_list(disk, data_dir)) || has_file(keyring_file) ||
-           has_file("controller-101/meta.properties") ||
+    return (has_file(node_list_name) && (load_node_list(disk, data_dir) || !check_folder_format(data_dir))) ||
+           has_file(keyring_file) || has_file("controller-101/meta.properties") ||
            (has_file("security/ca.pem") && has_file("security/ca.key") && data_dir.extension() == ".data");
 }
 
@@ -197,6 +196,7 @@ delete_cluster_files(const fs::path& document, const fs::path& data_dir, const A
             fmt::format("The data folder {} is a symbolic link, so nothing was deleted. Delete "
                         "its target and the link yourself.",
                         folder.string()));
+    if (const auto supported = check_folder_format(folder); !supported) return supported.error();
     if (fs::exists(document, error) && (!fs::is_regular_file(document, error) || !load_document(document)))
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is not a valid cluster file, so nothing was deleted. Delete the "

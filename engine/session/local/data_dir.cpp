@@ -2,6 +2,7 @@
 
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/container/remote_access.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>
@@ -41,6 +42,8 @@ base::Result<> DataDir::prepare() {
 
 base::Result<DataDirLock> DataDir::lock() const {
     if (const auto own = check_not_attached(path_); !own) return own.error();
+    if (const auto supported = check_folder_format(path_); !supported) return supported.error();
+
     DataDirLock held;
     if (!disk_.exists(path_)) return held;
     auto folder = disk_.lock(path_ / ".lock");

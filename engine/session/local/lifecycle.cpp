@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "base/rng.h"
+#include "session/local/faults/loss_list.h"
 #include "session/local/faults/replaced_quotas.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
@@ -89,7 +90,7 @@ void Lifecycle::attempt_start() {
 }
 
 base::Result<> Lifecycle::prepare() {
-    if (const auto safe = approvals_.check_links(); !safe) return safe;
+    if (const auto safe = approvals_.check_data_folder(); !safe) return safe;
     if (const auto created = cluster_.data_dir.prepare(); !created) return created;
     cluster_.row.data_dir = cluster_.data_dir.path().string();
     if (!planner_.is_loaded())
@@ -127,6 +128,10 @@ base::Result<> Lifecycle::lock_and_load() {
     if (!lock) return lock.error();
     data_dir_lock_.folder = std::move(lock->folder);
     if (const auto unlocked = encryption_.unlock(); !unlocked) return unlocked;
+
+    // The version of an encrypted file can be read only now.
+    const auto losses = load_losses(cluster_.encrypted_disk, cluster_.data_dir.path());
+    if (!losses && losses.error().is(base::ErrorCategory::not_supported)) return losses.error();
     return planner_.load();
 }
 

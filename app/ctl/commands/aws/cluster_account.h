@@ -5,6 +5,7 @@
 #include "app/ctl/cluster_runner.h"
 #include "aws/gateway/account.h"
 #include "kafka/iam/identity_store.h"
+#include "session/local/security/account_file.h"
 #include "session/local/topology/iam_section.h"
 
 namespace gateway {
@@ -13,7 +14,7 @@ struct IamStore;
 
 namespace ctl {
 
-inline constexpr const char* cluster_account_folder = "aws";
+inline constexpr const char* cluster_account_folder = local::own_account_folder;
 
 struct ClusterAccountOptions {
     std::string address = "127.0.0.1";

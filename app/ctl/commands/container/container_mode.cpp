@@ -185,7 +185,7 @@ base::Result<> ContainerMode::prepare_volume() {
             "The user {0} cannot write to {1}: {2}. Run 'chown -R {0}' on the volume, or start the "
             "container as its owner with --user.",
             ::geteuid(), data_dir_.string(), error.message()));
-    if (auto safe = local::check_symlinks(data_dir_); !safe) return safe;
+    if (auto safe = local::check_safe_to_write(data_dir_); !safe) return safe;
     remove(data_dir_ / ready_marker, error);
     // `attach` listens on the same addresses, so avoid the low ranges that the host's own clusters take.
     if (!exists(data_dir_ / local::node_list_name, error))

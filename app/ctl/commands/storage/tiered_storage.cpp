@@ -41,7 +41,8 @@ int tiered_storage_enable(const Invocation& call) {
 int tiered_storage_take_over(const Invocation& call) {
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
-    if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
+    if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
+        return report_failure(safe.error().detail);
     storage::PosixDisk disk;
     const auto lock = local::DataDir(disk, *data_dir).lock();
     if (!lock) return report_failure(lock.error().detail);

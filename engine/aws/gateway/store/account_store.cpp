@@ -2,17 +2,12 @@
 
 #include "base/assert.h"
 #include "kafka/iam/identity_store.h"
+#include "session/local/topology/data_format.h"
 
 #include <fmt/format.h>
 
 namespace gateway {
 namespace {
-
-/// A program drops the members that it does not know when it saves, so raise this whenever one is added.
-/// Version 2 added mappings, Firehose streams, local functions and more attributes of the other services.
-/// Version 3 added Glue Schema Registry and the schema registries of mappings.
-/// Version 4 added MSK Connect.
-constexpr std::int64_t store_version = 4;
 
 /// Migrates replicators from an older version, which did not record their creator: each gets the role named
 /// in its request. If the account has no users or roles, the root created it, and it keeps root permissions.
@@ -101,9 +96,10 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
-    if (const auto version = base::number_at(document, "version"); version < 1 || version > store_version)
+    if (const auto version = base::number_at(document, "version");
+        version < 1 || version > local::account_store_version)
         return base::Error(base::ErrorCategory::invalid_argument,
-                           fmt::format("version must be from 1 to {}.", store_version));
+                           fmt::format("version must be from 1 to {}.", local::account_store_version));
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();
@@ -123,7 +119,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
 
 base::JsonObject store_document(const AccountStore& store) {
     base::JsonObject document = base::to_json(store);
-    document["version"] = store_version;
+    document["version"] = local::account_store_version;
     for (const auto& [arn, scaling] : store.auto_scaling.clusters) {
         RIPARIUM_ASSERT(store.msk.clusters.contains(arn), "a scalable target has outlived its cluster");
         document.at("clusters").at(arn).as_object()["scaling"] = base::to_json(scaling);

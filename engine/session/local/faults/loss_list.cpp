@@ -1,4 +1,5 @@
 #include "session/local/faults/loss_list.h"
+#include "session/local/topology/data_format.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -46,7 +47,7 @@ base::Result<> save_losses(storage::Disk& disk, const std::filesystem::path& dat
                            const std::vector<PartitionLossState>& partitions) {
     json::array rows;
     for (const PartitionLossState& entry : partitions) rows.push_back(loss_state_to_json(entry));
-    const json::object root{{"version", 1}, {"partitions", std::move(rows)}};
+    const json::object root{{"version", loss_list_version}, {"partitions", std::move(rows)}};
     const std::string text = json::serialize(root) + "\n";
     return storage::replace_file(disk, data_dir / loss_list_name, base::as_bytes(text), true);
 }
@@ -60,6 +61,9 @@ base::Result<std::vector<PartitionLossState>> load_losses(storage::Disk& disk,
     if (!content) return content.error();
     try {
         const json::value root = json::parse(base::as_text(*content));
+        if (const auto supported = check_format_version(path, root.as_object(), loss_list_version);
+            !supported)
+            return supported.error();
         for (const json::value& entry : root.at("partitions").as_array())
             partitions.push_back(loss_state_from_json(entry));
     } catch (const std::exception& error) {

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
+#include "session/local/topology/data_format.h"
 
 #include <fmt/format.h>
 
@@ -24,7 +25,13 @@ base::Result<base::JsonObject> read_json_object(const std::filesystem::path& fil
 } // namespace
 
 base::Result<base::JsonObject> read_account_store(const std::filesystem::path& account) {
-    return read_json_object(account / account_store_file);
+    const std::filesystem::path file = account / account_store_file;
+    auto store = read_json_object(file);
+    if (!store) return store;
+
+    if (const auto supported = check_format_version(file, *store, account_store_version); !supported)
+        return supported.error();
+    return store;
 }
 
 base::Result<base::JsonObject> read_account_file(const std::filesystem::path& data_dir) {

@@ -14,6 +14,8 @@ namespace local {
 inline constexpr const char* account_file = "iam.json";
 /// The gateway's store file in an account's folder. Its "iam" member holds the identities.
 inline constexpr const char* account_store_file = "account.json";
+/// The account that `--aws` opens, inside the cluster's data folder (decision 0138).
+inline constexpr const char* own_account_folder = "aws";
 
 /// Returns the content of account.json in an account's folder.
 base::Result<base::JsonObject> read_account_store(const std::filesystem::path& account);

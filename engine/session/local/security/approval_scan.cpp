@@ -6,6 +6,7 @@
 #include "kafka/storage/disk/private_files.h"
 #include "metrics/documents.h"
 #include "services/monitoring/monitor.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 
@@ -163,6 +164,11 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
                                            current.string(), error.message()));
     }
     return links;
+}
+
+base::Result<> check_safe_to_write(const fs::path& folder, const ApprovalStore& store) {
+    if (const auto supported = check_folder_format(folder); !supported) return supported;
+    return check_symlinks(folder, store);
 }
 
 base::Result<> check_symlinks(const fs::path& folder, const ApprovalStore& store) {

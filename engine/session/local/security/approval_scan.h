@@ -30,8 +30,10 @@ std::vector<api::Approval> declared_connector_approvals(const std::filesystem::p
 base::Result<std::vector<api::Approval>> find_symlinks(const std::filesystem::path& folder,
                                                        const ApprovalStore& store);
 
-/// Fails unless every symbolic link in `folder` is approved. Call it before writing to the folder.
+/// Fails unless every symbolic link in `folder` is approved.
 base::Result<> check_symlinks(const std::filesystem::path& folder, const ApprovalStore& store = {});
+/// check_folder_format() and check_symlinks(). Call it before writing to the folder, even a lock file.
+base::Result<> check_safe_to_write(const std::filesystem::path& folder, const ApprovalStore& store = {});
 
 /// Lists all approvals that the cluster's files need, granted or not. `document` may be empty or missing.
 base::Result<std::vector<api::ApprovalStatus>> scan_cluster(const std::filesystem::path& document,

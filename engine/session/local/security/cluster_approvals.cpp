@@ -41,8 +41,8 @@ void ClusterApprovals::approve_reach(api::ListenerReach reach) const {
     approve(reach_approval(cluster_.data_dir.path(), reach));
 }
 
-base::Result<> ClusterApprovals::check_links() const {
-    return check_symlinks(cluster_.data_dir.path(), store_);
+base::Result<> ClusterApprovals::check_data_folder() const {
+    return check_safe_to_write(cluster_.data_dir.path(), store_);
 }
 
 base::Result<> ClusterApprovals::check_advertised(const api::ClusterLayout& layout) const {
@@ -51,7 +51,7 @@ base::Result<> ClusterApprovals::check_advertised(const api::ClusterLayout& layo
 }
 
 router::Precondition ClusterApprovals::when_safe_to_write() const {
-    return [this] { return cluster_.fleet ? base::Result<>() : check_links(); };
+    return [this] { return cluster_.fleet ? base::Result<>() : check_data_folder(); };
 }
 
 } // namespace local

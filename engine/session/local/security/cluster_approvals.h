@@ -23,12 +23,12 @@ public:
     bool is_new_reach(api::ListenerReach reach) const;
     void approve_reach(api::ListenerReach reach) const;
 
-    /// Fails if the data folder contains a symbolic link that is not approved.
-    base::Result<> check_links() const;
+    /// Fails if the data folder has a later format, or a symbolic link that is not approved.
+    base::Result<> check_data_folder() const;
     /// Fails if the layout sends clients to other addresses without an approval.
     base::Result<> check_advertised(const api::ClusterLayout& layout) const;
-    /// The precondition of commands that write to the data folder. It checks the links of a stopped cluster;
-    /// those of a running one were checked when it started.
+    /// The precondition of commands that write to the data folder. It checks the folder of a stopped cluster;
+    /// that of a running one was checked when it started.
     router::Precondition when_safe_to_write() const;
 
 private:

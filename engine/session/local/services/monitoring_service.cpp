@@ -5,6 +5,7 @@
 #include "io/net/liveness_clock.h"
 #include "session/local/event_log_lines.h"
 #include "session/local/security/account_file.h"
+#include "session/local/topology/data_format.h"
 
 #include <fmt/format.h>
 
@@ -70,7 +71,11 @@ void MonitoringService::register_commands(router::CommandRouter& router) {
             });
         });
     };
-    router.add_all(MonitoringQueries(), {}, forward);
+    // SQLite may write to a database that it only opens.
+    const auto when_format_supported = [this] {
+        return cluster_.fleet ? base::Result<>() : check_folder_format(cluster_.data_dir.path());
+    };
+    router.add_all(MonitoringQueries(), when_format_supported, forward);
     router.add_all(api::CaptureCommands(), {}, forward);
     router.add_all(api::TrafficCommands(), {}, forward);
     router.add_all(MonitoringChanges(), approvals_.when_safe_to_write(), forward);

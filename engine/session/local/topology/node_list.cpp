@@ -2,6 +2,7 @@
 
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
 #include <boost/json.hpp>
@@ -101,7 +102,7 @@ Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_d
                          {"port", node.endpoint.port}});
     json::object settings;
     for (const auto& [key, value] : list.settings) settings[key] = value;
-    json::object root{{"version", 1},
+    json::object root{{"version", data_folder_version},
                       {"cluster", list.cluster},
                       {"nodes", std::move(nodes)},
                       {"settings", std::move(settings)}};
@@ -131,7 +132,11 @@ Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path
     const auto content = storage::read_file(disk, path, max_node_list_bytes);
     if (!content) return content.error();
     try {
-        return read(json::parse(base::as_text(*content)));
+        const json::value root = json::parse(base::as_text(*content));
+        if (const auto supported = check_format_version(path, root.as_object(), data_folder_version);
+            !supported)
+            return supported.error();
+        return read(root);
     } catch (const std::exception& error) {
         return Error(ErrorCategory::io,
                      fmt::format("{} cannot be read ({}). Start the cluster once to recreate it.",
@@ -140,6 +145,8 @@ Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path
 }
 
 Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_dir) {
+    if (const auto supported = check_folder_format(data_dir); !supported) return supported.error();
+
     storage::PosixDisk disk;
     auto list = load_node_list(disk, data_dir);
     if (list && list->document) return std::move(*list->document);
