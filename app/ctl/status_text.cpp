@@ -74,13 +74,20 @@ std::string online_brokers_text(const ClusterStatus& status) {
 std::string counts_text(const ClusterStatus& status) {
     using enum api::PartitionState;
     const api::PartitionCounts& counts = status.summary.partitions;
-    // Only an active controller reports topics, so an empty list does not mean that none is offline.
-    if (counts.all() == 0 && status.has_no_active_controller())
-        return "Topics and partitions are unknown until a controller is active.\n";
+    if (!api::are_topics_known(status.rows))
+        return status.rows.cluster.external
+                   ? "Topics and partitions are unknown: the brokers have not listed them.\n"
+                   : "Topics and partitions are unknown until a controller is active.\n";
+
+    const auto min_isr_count = [&](api::PartitionState state) {
+        const std::int64_t known = counts.count(state);
+        if (counts.count(min_isr_unknown) == 0) return std::to_string(known);
+        return known > 0 ? fmt::format("at least {}", known) : "an unknown number";
+    };
     std::string out =
         fmt::format("{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
                     pluralize(std::ssize(status.rows.topics), "topic"), pluralize(counts.all(), "partition"),
-                    counts.count(offline), counts.count(under_min_isr), counts.count(at_min_isr),
+                    counts.count(offline), min_isr_count(under_min_isr), min_isr_count(at_min_isr),
                     counts.count(under_replicated));
     if (counts.count(volume_full) > 0)
         out += fmt::format("{} on a full volume\n", pluralize(counts.count(volume_full), "partition"));
@@ -147,6 +154,10 @@ std::string problem_text(const api::Problem& problem, const api::ClusterRow& clu
     switch (problem.kind) {
     case ProblemKind::no_active_controller:
         return "No controller is active: no leaders are elected, and brokers serve stale metadata.\n";
+    case ProblemKind::min_isr_unknown:
+        return fmt::format("{} may refuse writes: replicas are out of sync, and min.insync.replicas has not "
+                           "been read. Check the permission DescribeConfigs, or try again.\n",
+                           pluralize(problem.partitions.count, "partition"));
     case ProblemKind::restart_due:
         return "A rolling restart is unfinished: some nodes still use the old listeners or settings. Repeat "
                "the 'config set --rolling' or 'listeners' command to finish it.\n";
@@ -201,9 +212,13 @@ std::string rolling_restart_text(const api::MaintenanceProgress& progress) {
 std::string partitions_text(const api::RowStore& rows) {
     using enum api::PartitionState;
     constexpr std::pair<api::PartitionState, std::string_view> labels[] = {
-        {offline, "offline"},         {under_min_isr, "refuses writes"},
-        {volume_full, "volume full"}, {writes_wait, "writes wait"},
-        {at_min_isr, "at min ISR"},   {under_replicated, "under-replicated"},
+        {offline, "offline"},
+        {under_min_isr, "refuses writes"},
+        {volume_full, "volume full"},
+        {writes_wait, "writes wait"},
+        {min_isr_unknown, "min ISR unknown"},
+        {at_min_isr, "at min ISR"},
+        {under_replicated, "under-replicated"},
         {healthy, "healthy"}};
     if (rows.partitions.empty()) return {};
     const auto name = [](const api::PartitionKey& key) {
@@ -255,6 +270,9 @@ std::string racks_text(const api::RowStore& rows) {
 }
 
 std::string quorum_text(const api::RowStore& rows) {
+    if (api::is_quorum_unanswered(rows))
+        return "The quorum is unknown: no controller has answered. It may have no leader.\n";
+
     std::string out;
     for (const auto& [key, node] : rows.controllers)
         out += fmt::format("  controller {:<4} {:<9} {:<9} epoch {}, log end offset {}\n", node.id,

@@ -108,6 +108,7 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         double replicas = 0, leaders = 0, under_replicated = 0, under_min_isr = 0, size = 0;
     };
     std::map<std::int32_t, Counts> counts;
+    bool is_under_min_isr_partial = false;
     for (const auto& [key, row] : rows.partitions) {
         for (const std::int32_t id : row.replicas) {
             Counts& replica = counts[id];
@@ -117,7 +118,10 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         Counts& leader = counts[row.leader];
         ++leader.leaders;
         leader.under_replicated += row.isr.size() + row.adding.size() < row.replicas.size();
-        leader.under_min_isr += std::ssize(row.isr) < api::effective_min_isr(row);
+        if (const auto needed = api::effective_min_isr(row))
+            leader.under_min_isr += std::ssize(row.isr) < *needed;
+        else if (row.leader >= 0 && row.isr.size() < row.replicas.size())
+            is_under_min_isr_partial = true;
     }
     for (const auto& [key, row] : rows.brokers) {
         if (row.state != api::NodeState::online) continue;
@@ -128,7 +132,9 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         add("PartitionCount", own.replicas);
         add("LeaderCount", own.leaders);
         add("UnderReplicatedPartitions", own.under_replicated);
-        if (known.min_isr) add("UnderMinIsrPartitionCount", own.under_min_isr);
+        // The zeros of the other brokers would add up to a zero for the cluster.
+        if (own.under_min_isr > 0 || (known.min_isr && !is_under_min_isr_partial))
+            add("UnderMinIsrPartitionCount", own.under_min_isr);
         if (known.record_rates) add("MessagesInPerSec", row.records_in_rate);
         if (known.byte_rates) add("BytesInPerSec", row.bytes_in_rate);
         if (known.sizes) add("LogSizeBytes", own.size);

@@ -7,9 +7,11 @@
 
 namespace api {
 
-std::int32_t effective_min_isr(const PartitionRow& row) {
+std::optional<std::int32_t> effective_min_isr(const PartitionRow& row) {
     const auto replicas = static_cast<std::int32_t>(row.replicas.size());
-    return std::clamp(row.min_insync_replicas, 1, std::max(replicas, 1));
+    if (replicas <= 1) return 1;
+    if (!row.min_insync_replicas) return std::nullopt;
+    return std::clamp(*row.min_insync_replicas, 1, replicas);
 }
 
 std::optional<std::int32_t> replica_on_full_volume(const PartitionRow& row, const Reach& reach) {
@@ -25,8 +27,8 @@ std::optional<std::int32_t> replica_on_full_volume(const PartitionRow& row, cons
 PartitionState state_of(const PartitionRow& row, const Reach& reach) {
     if (row.leader < 0 || !reach.is_reachable(row.leader)) return PartitionState::offline;
     const auto in_sync = static_cast<std::int32_t>(row.isr.size());
-    const std::int32_t needed = effective_min_isr(row);
-    if (in_sync < needed || !reach.writes(row.leader)) return PartitionState::under_min_isr;
+    const std::optional<std::int32_t> needed = effective_min_isr(row);
+    if ((needed && in_sync < *needed) || !reach.writes(row.leader)) return PartitionState::under_min_isr;
     // A record is committed only when the whole ISR has it, regardless of min.insync.replicas.
     const auto keeps_up = [&](std::int32_t id) { return id == row.leader || reach.follows(id, row.leader); };
     if (!std::ranges::all_of(row.isr, keeps_up)) return PartitionState::writes_wait;
@@ -35,6 +37,7 @@ PartitionState state_of(const PartitionRow& row, const Reach& reach) {
     const bool is_full = replica_on_full_volume(row, reach).has_value();
     if (row.isr.size() >= wanted) return is_full ? PartitionState::volume_full : PartitionState::healthy;
     if (is_full) return PartitionState::under_min_isr;
+    if (!needed) return PartitionState::min_isr_unknown;
     return in_sync == needed ? PartitionState::at_min_isr : PartitionState::under_replicated;
 }
 

@@ -13,15 +13,16 @@ enum class PartitionState {
     healthy,          ///< every replica is in sync
     under_replicated, ///< Some replicas are out of sync, but the ISR is above min.insync.replicas.
     at_min_isr,       ///< Losing one more replica rejects writes with acks=all.
+    min_isr_unknown,  ///< Some replicas are out of sync, and min.insync.replicas has not been read.
     writes_wait,      ///< An ISR member is not fetching, so acks=all waits until the ISR shrinks.
     volume_full,      ///< Every replica is in sync, but one is on a full volume, so writes are rejected.
     under_min_isr,    ///< Writes with acks=all are rejected.
     offline,          ///< There is no reachable leader.
 };
-inline constexpr std::size_t partition_state_count = 7;
+inline constexpr std::size_t partition_state_count = 8;
 
-/// Returns min.insync.replicas, capped at the replica count.
-std::int32_t effective_min_isr(const PartitionRow& row);
+/// Returns min.insync.replicas, capped at the replica count, or nullopt if it is unknown.
+std::optional<std::int32_t> effective_min_isr(const PartitionRow& row);
 
 /// Returns an in-sync replica whose full volume makes the leader refuse producers (decision 0105).
 std::optional<std::int32_t> replica_on_full_volume(const PartitionRow& row, const Reach& reach);

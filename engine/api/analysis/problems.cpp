@@ -70,7 +70,7 @@ private:
         if (!follows) disconnected_brokers_.insert(id);
         return !follows || !contains(row.isr, id);
     }
-    void keep_if_equal(std::optional<std::int32_t>& kept, std::int32_t value) const {
+    void keep_if_equal(std::optional<std::int32_t>& kept, std::optional<std::int32_t> value) const {
         if (partitions_.count == 0)
             kept = value;
         else if (kept != value)
@@ -196,6 +196,7 @@ void add_partitions(const RowStore& rows, std::vector<Problem>& problems) {
     report(PartitionState::offline, ProblemKind::partitions_offline, Severity::bad);
     report(PartitionState::under_min_isr, ProblemKind::writes_refused, Severity::bad);
     report(PartitionState::writes_wait, ProblemKind::writes_wait, Severity::bad);
+    report(PartitionState::min_isr_unknown, ProblemKind::min_isr_unknown, Severity::warning);
     report(PartitionState::under_replicated, ProblemKind::under_replicated, Severity::warning);
     if (const PartitionCollector* edge =
             report(PartitionState::at_min_isr, ProblemKind::at_min_isr, Severity::warning))

@@ -32,6 +32,7 @@ enum class ProblemKind {
     partitions_offline,     ///< `partitions`, `causes`
     writes_refused,         ///< Under min ISR, or a disk is full: `partitions`, `causes`
     writes_wait,            ///< An ISR member is not fetching: `partitions`, `causes`
+    min_isr_unknown,        ///< Replicas are missing, and writes may be refused: `partitions`, `causes`
     under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
     at_min_isr,             ///< `partitions`; losing `node` would reject writes.
     records_lost,           ///< Committed records: `partitions`, `losses`, `records`

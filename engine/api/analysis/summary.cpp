@@ -20,6 +20,8 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::writes_refused;
     case ProblemKind::no_active_controller:
         return Verdict::no_controller;
+    case ProblemKind::min_isr_unknown:
+        return Verdict::unknown;
     case ProblemKind::records_lost:
         return Verdict::records_lost;
     case ProblemKind::service_unavailable:
@@ -31,7 +33,29 @@ Verdict verdict_of(const Problem& problem) {
     }
 }
 
+/// Whether the first poll of an external cluster's data is still running, or the last one has failed.
+bool is_poll_unanswered(const ClusterRow& cluster, DataKind kind) {
+    if (!cluster.external) return false;
+
+    const auto status = cluster.external->data.find(kind);
+    return status == cluster.external->data.end() || status->second.availability == Availability::failing;
+}
+
 } // namespace
+
+bool are_topics_known(const RowStore& rows) {
+    if (!rows.partitions.empty()) return true;
+    if (rows.cluster.external) return !is_poll_unanswered(rows.cluster, DataKind::metadata);
+
+    // In a local cluster, only an active controller reports topics.
+    const Quorum quorum = quorum_of(rows);
+    return quorum.active && quorum.elects();
+}
+
+bool is_quorum_unanswered(const RowStore& rows) {
+    return rows.controllers.empty() && is_poll_unanswered(rows.cluster, DataKind::quorum) &&
+           !rows.cluster.external->uses_zookeeper;
+}
 
 Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems) {
     Summary summary;
@@ -47,7 +71,10 @@ Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems) {
     summary.controllers_alive = quorum.alive;
     for (const auto& [key, row] : rows.brokers) summary.brokers_online += reach.online(key.id) ? 1 : 0;
     if (rows.cluster.state != ClusterState::running) return summary;
-    summary.verdict = Verdict::healthy;
+
+    const bool is_unknown =
+        is_poll_unanswered(rows.cluster, DataKind::metadata) || is_quorum_unanswered(rows);
+    summary.verdict = is_unknown ? Verdict::unknown : Verdict::healthy;
     for (const Problem& problem : problems) summary.verdict = std::max(summary.verdict, verdict_of(problem));
     return summary;
 }

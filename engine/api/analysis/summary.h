@@ -14,6 +14,7 @@ enum class Verdict {
     maintenance,    ///< A rolling restart explains everything that is missing.
     at_risk,        ///< Something has failed, but every partition accepts writes.
     records_lost,   ///< Every partition accepts writes, but acknowledged records were lost.
+    unknown,        ///< Something that decides whether writes succeed has not been read.
     client_failing, ///< Every partition accepts writes, but an application fails.
     no_controller,  ///< There is no active controller, so metadata cannot change.
     writes_refused, ///< Some partitions reject or stall writes with acks=all.
@@ -30,6 +31,13 @@ struct Summary {
     std::int32_t controllers = 0;
     bool operator==(const Summary&) const = default;
 };
+
+/// False if the rows are empty only because nothing has reported the topics yet.
+bool are_topics_known(const RowStore& rows);
+
+/// Whether an external KRaft cluster has neither described its quorum nor refused to. A quorum without a
+/// leader does not answer.
+bool is_quorum_unanswered(const RowStore& rows);
 
 /// `problems` must come from the same rows.
 Summary summary_of(const RowStore& rows, const std::vector<Problem>& problems);

@@ -20,7 +20,7 @@ bool is_alive_node(const RowStore& rows, const NodeRef& node) {
 struct Survivors {
     std::set<std::int32_t> brokers;
     std::set<std::int32_t> lost_brokers;
-    bool quorum = true;
+    QuorumOutcome quorum = QuorumOutcome::unknown;
 };
 
 bool is_lost(const RowStore& rows, const Loss& loss, const NodeRef& node, const std::string& az) {
@@ -45,7 +45,9 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         if (!is_alive_node(rows, node)) continue;
-        if (is_lost(rows, loss, node, row.az)) {
+        if (loss.kind == LossKind::az && row.az.empty()) {
+            ++result.controllers_without_rack;
+        } else if (is_lost(rows, loss, node, row.az)) {
             result.lost.push_back(node);
             result.active_controller_lost = result.active_controller_lost || row.active;
         } else {
@@ -53,9 +55,8 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
         }
     }
     result.controllers_needed = static_cast<std::int32_t>(rows.controllers.size() / 2 + 1);
-    // The controllers are unknown, so assume a quorum.
     if (rows.controllers.empty()) result.controllers_needed = 0;
-    left.quorum = result.quorum_survives();
+    left.quorum = result.quorum();
     return left;
 }
 
@@ -68,6 +69,8 @@ Outcome current_outcome(const PartitionRow& row, const Reach& reach) {
         return Outcome::writes_refused;
     case PartitionState::writes_wait:
         return Outcome::stalled;
+    case PartitionState::min_isr_unknown:
+        return Outcome::unknown;
     default:
         return Outcome::untouched;
     }
@@ -104,17 +107,24 @@ PartitionOutcome outcome_of(const PartitionRow& row, const Survivors& left, cons
     result.no_survivor = isr.empty() && std::any_of(row.isr.begin(), row.isr.end(), [&](std::int32_t id) {
                              return left.lost_brokers.contains(id);
                          });
-    if (leader_lost && left.quorum) {
+
+    const bool has_quorum = left.quorum != QuorumOutcome::lost;
+    if (leader_lost && has_quorum) {
         result.leader = elect(row, isr, left);
         // An eligible replica that is elected becomes the ISR.
         if (result.leader >= 0) result.in_sync = std::max(result.in_sync, 1);
     }
+    result.assumes_quorum = isr_hit && result.leader >= 0 && left.quorum == QuorumOutcome::unknown;
+
+    const bool is_under_min_isr = result.needed && result.in_sync < *result.needed;
     if (result.leader < 0)
         result.outcome = Outcome::offline;
-    else if (isr_hit && !left.quorum)
+    else if (isr_hit && !has_quorum)
         result.outcome = Outcome::stalled;
-    else if (result.in_sync < result.needed || replica_on_full_volume({.key = row.key, .isr = isr}, reach))
+    else if (is_under_min_isr || replica_on_full_volume({.key = row.key, .isr = isr}, reach))
         result.outcome = Outcome::writes_refused;
+    else if (!result.needed && result.in_sync < std::ssize(row.replicas))
+        result.outcome = Outcome::unknown;
     else if (leader_lost)
         result.outcome = Outcome::leader_moves;
     else
@@ -123,6 +133,14 @@ PartitionOutcome outcome_of(const PartitionRow& row, const Survivors& left, cons
 }
 
 } // namespace
+
+QuorumOutcome WhatIf::quorum() const {
+    if (controllers_needed == 0) return QuorumOutcome::unknown;
+    if (controllers_left >= controllers_needed) return QuorumOutcome::survives;
+
+    const bool may_survive = controllers_left + controllers_without_rack >= controllers_needed;
+    return may_survive ? QuorumOutcome::unknown : QuorumOutcome::lost;
+}
 
 std::int64_t WhatIf::count(Outcome outcome, bool newly) const {
     return std::count_if(partitions.begin(), partitions.end(), [&](const PartitionOutcome& it) {

@@ -23,6 +23,7 @@ enum class Outcome {
     offline,        ///< No replica can become the leader.
     writes_refused, ///< Readable, but the ISR is below min.insync.replicas.
     stalled,        ///< No controller can shrink the ISR, so acks=all times out.
+    unknown,        ///< Readable, but replicas are missing and min.insync.replicas has not been read.
     leader_moves,   ///< Stays available with a new leader.
     loses_replica,  ///< Stays available with the same leader and fewer replicas.
     untouched,
@@ -34,17 +35,21 @@ struct PartitionOutcome {
     Outcome before = Outcome::untouched; ///< The state before the loss.
     std::int32_t leader = -1;            ///< After the loss.
     std::int32_t in_sync = 0;            ///< After the loss.
-    std::int32_t needed = 1;             ///< The effective min.insync.replicas.
+    std::optional<std::int32_t> needed;  ///< The effective min.insync.replicas, if known.
     bool no_survivor = false;            ///< All in-sync replicas fail, so unsynced data may be lost.
+    bool assumes_quorum = false;         ///< It needs the quorum, whose outcome is unknown.
 };
 
+enum class QuorumOutcome { survives, lost, unknown };
+
 struct WhatIf {
-    std::vector<NodeRef> lost;                ///< Live nodes that would fail.
-    std::vector<PartitionOutcome> partitions; ///< All partitions, worst first and then by key.
-    std::int32_t controllers_left = 0;
-    std::int32_t controllers_needed = 0; ///< The size of a majority.
-    bool active_controller_lost = false; ///< The active controller is one of the lost nodes.
-    bool quorum_survives() const { return controllers_left >= controllers_needed; }
+    std::vector<NodeRef> lost;                 ///< Live nodes that would fail.
+    std::vector<PartitionOutcome> partitions;  ///< All partitions, worst first and then by key.
+    std::int32_t controllers_left = 0;         ///< Those that certainly survive.
+    std::int32_t controllers_without_rack = 0; ///< Live controllers that may be in the lost AZ.
+    std::int32_t controllers_needed = 0;       ///< The size of a majority; 0 if the controllers are unknown.
+    bool active_controller_lost = false;       ///< The active controller is one of the lost nodes.
+    QuorumOutcome quorum() const;
     /// Counts the partitions with this outcome. With `newly`, skips those that already had it.
     std::int64_t count(Outcome outcome, bool newly = false) const;
     /// Counts the partitions of internal topics with this outcome.

@@ -240,7 +240,8 @@ struct PartitionRow {
     std::int64_t log_end_offset = 0;
     std::int64_t size = 0;
     std::int32_t partition_epoch = -1;
-    std::int32_t min_insync_replicas = 1;  ///< The configured value, not capped at the replica count.
+    /// The configured value, not capped at the replica count. Unset until the topic's configuration is read.
+    std::optional<std::int32_t> min_insync_replicas;
     std::vector<std::int32_t> adding;      ///< Replicas being added by a reassignment.
     std::vector<std::int32_t> removing;    ///< Replicas being removed by a reassignment.
     std::vector<std::int32_t> eligible;    ///< eligible leader replicas (KIP-966)

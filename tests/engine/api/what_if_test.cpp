@@ -30,7 +30,7 @@ private slots:
         put(rows, "orders", 1, {2, 3, 1}, {1, 2, 3}, 2);
         const WhatIf result = what_if(rows, az("b"));
         QCOMPARE(result.lost, (std::vector{broker(2), controller(102)}));
-        QVERIFY(result.quorum_survives());
+        QCOMPARE(result.quorum(), QuorumOutcome::survives);
         QVERIFY(!result.active_controller_lost);
         QCOMPARE(outcome_of(result, "orders", 0).outcome, Outcome::loses_replica);
         QCOMPARE(outcome_of(result, "orders", 1).outcome, Outcome::leader_moves);
@@ -45,7 +45,7 @@ private slots:
         QCOMPARE(p.outcome, Outcome::writes_refused);
         QCOMPARE(p.leader, 3);
         QCOMPARE(p.in_sync, 1);
-        QCOMPARE(p.needed, 2);
+        QCOMPARE(p.needed, std::optional(2));
         QCOMPARE(result.count(Outcome::writes_refused, true), 1);
     }
     void a_single_replica_goes_offline_with_its_broker() {
@@ -84,7 +84,7 @@ private slots:
         put(rows, "orders", 1, {3, 1, 2}, {1, 2, 3}, 3);
         put(rows, "orders", 2, {3, 1}, {1, 3}, 3);
         const WhatIf result = what_if(rows, az("b"));
-        QVERIFY(!result.quorum_survives());
+        QCOMPARE(result.quorum(), QuorumOutcome::lost);
         QCOMPARE(result.controllers_left, 1);
         QCOMPARE(result.controllers_needed, 2);
         // No controller can elect a new leader.
@@ -97,7 +97,7 @@ private slots:
         RowStore rows = three_azs();
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
         const WhatIf result = what_if(rows, node(controller(103)));
-        QVERIFY(result.quorum_survives());
+        QCOMPARE(result.quorum(), QuorumOutcome::survives);
         QVERIFY(result.active_controller_lost);
         QCOMPARE(result.count(Outcome::untouched), 1);
     }
@@ -113,8 +113,8 @@ private slots:
         rows.controllers.erase({102});
         rows.controllers.erase({103});
         rows.controllers[{101}].active = true;
-        QVERIFY(what_if(rows, az("b")).quorum_survives());
-        QVERIFY(!what_if(rows, az("a")).quorum_survives());
+        QCOMPARE(what_if(rows, az("b")).quorum(), QuorumOutcome::survives);
+        QCOMPARE(what_if(rows, az("a")).quorum(), QuorumOutcome::lost);
     }
     void no_partition_has_a_surviving_replica_after_total_power_loss() {
         RowStore rows = three_azs();

@@ -16,8 +16,8 @@ struct PartitionText {
     Q_DECLARE_TR_FUNCTIONS(ui::PartitionText)
 };
 
-constexpr std::array keys{"healthy",     "under_replicated", "at_min_isr", "writes_wait",
-                          "volume_full", "under_min_isr",    "offline"};
+constexpr std::array keys{"healthy",     "under_replicated", "at_min_isr",    "min_isr_unknown",
+                          "writes_wait", "volume_full",      "under_min_isr", "offline"};
 static_assert(keys.size() == api::partition_state_count);
 
 /// "its leader, broker 2, is frozen". Empty if the leader has no known problem.
@@ -50,6 +50,8 @@ QString displayName(PartitionState state) {
         return PartitionText::tr("under-replicated");
     case PartitionState::at_min_isr:
         return PartitionText::tr("at min ISR");
+    case PartitionState::min_isr_unknown:
+        return PartitionText::tr("min ISR unknown");
     case PartitionState::writes_wait:
         return PartitionText::tr("writes stalled");
     case PartitionState::volume_full:
@@ -69,6 +71,7 @@ const style::StateColors& stateColors(PartitionState state) {
         return c.ok;
     case PartitionState::under_replicated:
     case PartitionState::at_min_isr:
+    case PartitionState::min_isr_unknown:
         return c.warning;
     case PartitionState::writes_wait:
     case PartitionState::volume_full:
@@ -102,6 +105,7 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
         return row.adding.empty() && row.removing.empty() ? QString() : PartitionText::tr("being reassigned");
     case PartitionState::under_replicated:
     case PartitionState::at_min_isr:
+    case PartitionState::min_isr_unknown:
         return PartitionText::tr("%1 of %2 in sync").arg(inSync).arg(all);
     case PartitionState::writes_wait: {
         QStringList awaited;
@@ -117,7 +121,7 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
         return PartitionText::tr("%1 of %2 in sync, %3 needed")
             .arg(inSync)
             .arg(all)
-            .arg(api::effective_min_isr(row));
+            .arg(api::effective_min_isr(row).value());
     case PartitionState::offline:
         break;
     }
@@ -138,6 +142,9 @@ QString partitionStateHelp(PartitionState state) {
         return PartitionText::tr("Some replicas are out of sync. Writes still succeed if one more is lost.");
     case PartitionState::at_min_isr:
         return PartitionText::tr("Writes succeed, but acks=all writes fail if one more replica is lost.");
+    case PartitionState::min_isr_unknown:
+        return PartitionText::tr("Writes may be refused: some replicas are out of sync, and "
+                                 "min.insync.replicas has not been read.");
     case PartitionState::writes_wait:
         return PartitionText::tr("Writes with acks=all stall: a replica has stopped fetching but is still in "
                                  "the ISR. Reads continue.");

@@ -192,6 +192,10 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
                            : Problems::tr("%1 have stalled writes").arg(which);
         detail << Problems::tr("acks=all waits for every replica in the ISR, and one has stopped fetching");
         break;
+    case ProblemKind::min_isr_unknown:
+        out.title = Problems::tr("%1 may refuse writes").arg(which);
+        detail << Problems::tr("min.insync.replicas has not been read");
+        break;
     case ProblemKind::under_replicated:
         if (set.in_sync && set.replicas)
             out.title = (single ? Problems::tr("%1 has %2 of %3 replicas in sync")
@@ -468,6 +472,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::partitions_offline:
     case ProblemKind::writes_refused:
     case ProblemKind::writes_wait:
+    case ProblemKind::min_isr_unknown:
     case ProblemKind::under_replicated:
     case ProblemKind::at_min_isr:
         describePartitionProblem(problem, nowMs, out);
@@ -547,17 +552,27 @@ QStringList predictionLines(const api::WhatIf& whatIf) {
     add(Outcome::writes_refused, Problems::tr("%1 refuses writes"), Problems::tr("%1 refuse writes"));
     add(Outcome::stalled, Problems::tr("%1 stalls: acks=all writes wait until a controller is back"),
         Problems::tr("%1 stall: acks=all writes wait until a controller is back"));
+    const QString mayRefuse = Problems::tr("%1 may refuse writes");
+    add(Outcome::unknown, mayRefuse, mayRefuse);
     add(Outcome::leader_moves, Problems::tr("%1 stays available with a new leader"),
         Problems::tr("%1 stay available with a new leader"));
     add(Outcome::loses_replica, Problems::tr("%1 stays available with one replica fewer"),
         Problems::tr("%1 stay available with one replica fewer"));
     add(Outcome::untouched, Problems::tr("%1 is unaffected"), Problems::tr("%1 are unaffected"));
     if (whatIf.partitions.empty()) lines << Problems::tr("There are no partitions yet");
-    if (whatIf.controllers_needed == 0) return lines;
+    if (whatIf.quorum() == api::QuorumOutcome::unknown) {
+        const QString cause = whatIf.controllers_needed == 0
+                                  ? Problems::tr("the cluster does not report its controllers")
+                                  : Problems::tr("Kafka does not report the racks of dedicated controllers");
+        return lines << Problems::tr("The metadata quorum may be lost: %1. Without it, no leader is elected "
+                                     "and writes stall")
+                            .arg(cause);
+    }
+
     const QString count = Problems::tr("%1 controllers left, %2 needed")
                               .arg(whatIf.controllers_left)
                               .arg(whatIf.controllers_needed);
-    lines << (!whatIf.quorum_survives()
+    lines << (whatIf.quorum() == api::QuorumOutcome::lost
                   ? Problems::tr("The metadata quorum is lost, so elections stop: %1").arg(count)
               : whatIf.active_controller_lost
                   ? Problems::tr("The metadata quorum elects another active controller: %1").arg(count)
@@ -573,6 +588,8 @@ QString displayName(api::Outcome outcome) {
         return Problems::tr("refuses writes");
     case api::Outcome::stalled:
         return Problems::tr("writes stall");
+    case api::Outcome::unknown:
+        return Problems::tr("may refuse writes");
     case api::Outcome::leader_moves:
         return Problems::tr("safe, leader moves");
     case api::Outcome::loses_replica:
@@ -587,16 +604,18 @@ QString outcomeDetail(const api::PartitionOutcome& outcome) {
     if (outcome.leader < 0 && outcome.in_sync > 0)
         return Problems::tr("its leader is down, and no controller can elect another");
     if (outcome.leader < 0) return Problems::tr("no in-sync replica is left");
+    if (!outcome.needed) return Problems::tr("min.insync.replicas has not been read");
     return Problems::tr("broker %1 leads; %2 in sync, %3 needed")
         .arg(outcome.leader)
         .arg(outcome.in_sync)
-        .arg(outcome.needed);
+        .arg(*outcome.needed);
 }
 
 bool causesOutage(const api::WhatIf& whatIf) {
     using api::Outcome;
     return whatIf.count(Outcome::offline, true) > 0 || whatIf.count(Outcome::writes_refused, true) > 0 ||
-           whatIf.count(Outcome::stalled) > 0 || !whatIf.quorum_survives();
+           whatIf.count(Outcome::stalled) > 0 || whatIf.count(Outcome::unknown) > 0 ||
+           whatIf.quorum() != api::QuorumOutcome::survives;
 }
 
 } // namespace ui

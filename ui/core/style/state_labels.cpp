@@ -81,6 +81,8 @@ QString displayName(api::Verdict verdict) {
         return Words::tr("At risk");
     case api::Verdict::records_lost:
         return Words::tr("Records lost");
+    case api::Verdict::unknown:
+        return Words::tr("Health unknown");
     case api::Verdict::no_controller:
         return Words::tr("No controller");
     case api::Verdict::writes_refused:
@@ -160,6 +162,7 @@ const style::StateColors& stateColors(api::Verdict verdict) {
         return c.info;
     case api::Verdict::at_risk:
     case api::Verdict::records_lost:
+    case api::Verdict::unknown:
         return c.warning;
     case api::Verdict::client_failing:
     case api::Verdict::no_controller:

@@ -31,12 +31,19 @@ std::vector<VerdictLine> linesOf(const api::WhatIf& prediction) {
     take(Outcome::offline, u"✕"_s, style::Tone::bad);
     take(Outcome::writes_refused, u"✕"_s, style::Tone::bad);
     take(Outcome::stalled, u"!"_s, style::Tone::warning);
-    take(Outcome::leader_moves, u"✓"_s, style::Tone::ok);
-    take(Outcome::loses_replica, u"✓"_s, style::Tone::ok);
+    take(Outcome::unknown, u"?"_s, style::Tone::warning);
+
+    const bool isCertain = prediction.quorum() != api::QuorumOutcome::unknown;
+    const QString survivalMark = isCertain ? u"✓"_s : u"?"_s;
+    const style::Tone survivalTone = isCertain ? style::Tone::ok : style::Tone::warning;
+    take(Outcome::leader_moves, survivalMark, survivalTone);
+    take(Outcome::loses_replica, survivalMark, survivalTone);
     take(Outcome::untouched, u"✓"_s, style::Tone::ok);
+
+    const bool isQuorumLost = prediction.quorum() == api::QuorumOutcome::lost;
     for (; at < texts.size(); ++at)
-        lines.push_back(prediction.quorum_survives() ? VerdictLine{u"✓"_s, texts[at], style::Tone::ok}
-                                                     : VerdictLine{u"✕"_s, texts[at], style::Tone::bad});
+        lines.push_back(isQuorumLost ? VerdictLine{u"✕"_s, texts[at], style::Tone::bad}
+                                     : VerdictLine{survivalMark, texts[at], survivalTone});
     return lines;
 }
 

@@ -158,6 +158,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     if (problem.kind == api::ProblemKind::partitions_offline) path << keyOf(PartitionState::offline);
     if (problem.kind == api::ProblemKind::writes_refused) path << keyOf(PartitionState::under_min_isr);
     if (problem.kind == api::ProblemKind::writes_wait) path << keyOf(PartitionState::writes_wait);
+    if (problem.kind == api::ProblemKind::min_isr_unknown) path << keyOf(PartitionState::min_isr_unknown);
     if (problem.kind == api::ProblemKind::under_replicated) path << keyOf(PartitionState::under_replicated);
     if (problem.kind == api::ProblemKind::under_replicated || problem.kind == api::ProblemKind::at_min_isr)
         path << keyOf(PartitionState::at_min_isr);

@@ -40,6 +40,8 @@ QVariant OutcomeModel::data(const QModelIndex& index, int role) const {
     const api::PartitionOutcome& it = rows_[static_cast<std::size_t>(index.row())];
     if (role == Qt::DisplayRole) {
         if (index.column() == partition) return partitionName(it.key);
+        if (index.column() == outcome && it.assumes_quorum && it.outcome >= Outcome::leader_moves)
+            return tr("depends on the quorum");
         if (index.column() == outcome)
             return it.outcome == it.before ? tr("%1 (already)").arg(displayName(it.outcome))
                                            : displayName(it.outcome);
@@ -48,7 +50,7 @@ QVariant OutcomeModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::ForegroundRole && index.column() == outcome) {
         const style::Colors& c = style::colors();
         if (it.outcome <= Outcome::writes_refused) return c.bad.text;
-        return it.outcome == Outcome::stalled ? c.warning.text : c.ok.text;
+        return it.outcome < Outcome::leader_moves || it.assumes_quorum ? c.warning.text : c.ok.text;
     }
     if (role == Qt::ForegroundRole && index.column() == detail) return style::colors().textMuted;
     return {};

@@ -74,8 +74,8 @@ QLayout* PartitionsPage::buildHead() {
     row->addLayout(chips);
     for (const auto state :
          {PartitionState::offline, PartitionState::under_min_isr, PartitionState::volume_full,
-          PartitionState::writes_wait, PartitionState::at_min_isr, PartitionState::under_replicated,
-          PartitionState::healthy}) {
+          PartitionState::writes_wait, PartitionState::min_isr_unknown, PartitionState::at_min_isr,
+          PartitionState::under_replicated, PartitionState::healthy}) {
         auto* chip = new FilterChip(displayName(state), static_cast<int>(state), chipColors, this);
         chip->setObjectName(u"chip."_s + keyOf(state));
         connect(chip, &FilterChip::toggled, this, &PartitionsPage::filterByChips);
@@ -225,7 +225,8 @@ void PartitionsPage::refresh() {
         const auto state = static_cast<PartitionState>(chip->key());
         chip->setCount(counts.count(state));
         // These states are rare, so their chips are hidden while the count is zero.
-        if (state == PartitionState::writes_wait || state == PartitionState::volume_full)
+        if (state == PartitionState::writes_wait || state == PartitionState::volume_full ||
+            state == PartitionState::min_isr_unknown)
             chip->setVisible(chip->isChecked() || counts.count(state) > 0);
     }
     const qint64 all = counts.all();

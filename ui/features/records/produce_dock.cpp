@@ -1,5 +1,6 @@
 #include "ui/features/records/produce_dock.h"
 
+#include "api/analysis/partition_state.h"
 #include "base/hash.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/editors/pair_table.h"
@@ -479,11 +480,11 @@ QString ProduceDock::waitReasonText() const {
     if (activeCommand_.acks != -1) return tr("Waiting for the leader");
     if (row == rows.end()) return tr("Waiting for the in-sync replicas");
     const auto inSync = static_cast<int>(row->second.isr.size());
-    if (inSync < row->second.min_insync_replicas)
+    if (const auto needed = api::effective_min_isr(row->second); needed && inSync < *needed)
         return tr("Waiting for in-sync replicas: partition %1 has %2, acks=all needs %3")
             .arg(*partition)
             .arg(inSync)
-            .arg(row->second.min_insync_replicas);
+            .arg(*needed);
     return tr("Waiting for the in-sync replicas of partition %1").arg(*partition);
 }
 

@@ -115,6 +115,11 @@ void add_if_set(json::object& object, const char* key, const T& value) {
     if (value != T()) add_member(object, key, value);
 }
 
+/// An unknown value is null, so that a script cannot mistake it for zero.
+void set_unknown(json::object& object, std::initializer_list<const char*> keys) {
+    for (const char* key : keys) object[key] = nullptr;
+}
+
 template <class T>
 void add_described(json::object& object, const T& value) {
     using namespace boost::describe;
@@ -199,6 +204,10 @@ void add_derived(json::object& object, const api::PartitionCounts& counts) {
         const auto state = static_cast<api::PartitionState>(i);
         object[json_name(state)] = counts.count(state);
     }
+
+    if (counts.count(api::PartitionState::min_isr_unknown) == 0) return;
+    for (const auto state : {api::PartitionState::under_min_isr, api::PartitionState::at_min_isr})
+        if (counts.count(state) == 0) set_unknown(object, {json_name(state)});
 }
 
 void add_derived(json::object& object, const api::PartitionLoss& loss) {
@@ -341,6 +350,7 @@ json::object partition_json(const api::PartitionRow& row, const api::Reach& reac
     json::object object;
     add_described(object, row.key);
     add_described(object, row);
+    if (!row.min_insync_replicas) set_unknown(object, {"min_insync_replicas"});
     add_if_set(object, "lost_records", row.lost.committed);
     add_if_set(object, "truncated_records", row.lost.uncommitted);
     add_if_set(object, "damaged", row.damaged);
@@ -365,6 +375,8 @@ json::object status_json(const api::RowStore& rows, bool lists_partitions, std::
     status["brokers_online"] = summary.brokers_online;
     status["controllers_alive"] = summary.controllers_alive;
     add_member(status, "partitions", summary.partitions);
+    if (!api::are_topics_known(rows))
+        for (auto& count : status["partitions"].as_object()) count.value() = nullptr;
     if (rows.cluster.external) status["external"] = external_json(*rows.cluster.external, now_ms);
     if (!lists_partitions) return status;
     const api::Reach reach(rows);
