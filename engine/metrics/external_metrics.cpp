@@ -1,6 +1,7 @@
 #include "metrics/external_metrics.h"
 
 #include "api/analysis/partition_state.h"
+#include "api/analysis/progress.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/scraped_metrics.h"
 
@@ -167,7 +168,8 @@ public:
             if (estimates_records) add(topic.name, "MessagesInPerSec", 0, topic.records_in_rate);
             if (!by_broker_) {
                 if (estimates_bytes) add(topic.name, "BytesInPerSec", 0, topic.bytes_in_rate);
-                if (known.sizes) add(topic.name, "LogSizeBytes", 0, static_cast<double>(topic.size));
+                if (known.sizes && !topic.size_unknown)
+                    add(topic.name, "LogSizeBytes", 0, static_cast<double>(topic.size));
                 continue;
             }
             for (auto at = rows.partitions.lower_bound({topic.name, 0});
@@ -176,7 +178,7 @@ public:
                 if (estimates_bytes && is_broker_up(rows, row.leader))
                     add(topic.name, "BytesInPerSec", broker_dimension(row.leader), row.bytes_in_rate);
                 for (const std::int32_t id : row.replicas)
-                    if (known.sizes && is_broker_up(rows, id))
+                    if (known.sizes && !row.size_unknown && is_broker_up(rows, id))
                         add(topic.name, "LogSizeBytes", broker_dimension(id), static_cast<double>(row.size));
             }
         }
@@ -194,18 +196,15 @@ private:
     std::map<std::tuple<std::string_view, std::string_view, std::int32_t>, double> sums_;
 };
 
-using HighWatermarks = std::map<std::string_view, std::vector<std::int64_t>>;
+using PartitionsByTopic = std::map<std::string_view, std::vector<const api::PartitionRow*>>;
 
-/// By topic and partition. Without a leader, the last value stays, so that a sum of lags does not drop. It is
-/// -1 if there is none.
-HighWatermarks high_watermarks_of(const api::RowStore& rows) {
-    HighWatermarks all;
-    std::vector<std::int64_t>* of_topic = nullptr;
+/// An index that spares a search for each committed offset.
+PartitionsByTopic partitions_by_topic(const api::RowStore& rows) {
+    PartitionsByTopic all;
+    std::vector<const api::PartitionRow*>* of_topic = nullptr;
     for (std::string_view topic; const auto& [key, row] : rows.partitions) {
         if (!of_topic || topic != key.topic) of_topic = &all[topic = key.topic];
-        if (key.partition == std::ssize(*of_topic))
-            of_topic->push_back(row.high_watermark > 0 || is_broker_up(rows, row.leader) ? row.high_watermark
-                                                                                         : -1);
+        if (key.partition == std::ssize(*of_topic)) of_topic->push_back(&row);
     }
     return all;
 }
@@ -277,29 +276,35 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
         const api::GroupOffset* offset;
     };
     std::vector<PartitionLag> lags;
-    const HighWatermarks ends = high_watermarks_of(rows);
+    const PartitionsByTopic partitions = partitions_by_topic(rows);
     auto before = std::exchange(paces_, {});
     for (const auto& [key, group] : rows.groups) {
         if (stale_groups.contains(group.id)) continue;
         for (auto at = group.offsets.begin(); at != group.offsets.end();) {
             const std::string& topic = at->topic;
-            const auto of_topic = ends.find(topic);
-            double sum = 0, largest = 0, committed = 0;
+            const auto of_topic = partitions.find(topic);
+            api::LagSum total;
+            double largest = 0, committed = 0;
             std::size_t counted = 0;
             for (; at != group.offsets.end() && at->topic == topic; ++at) {
-                if (of_topic == ends.end() || at->offset < 0 || at->partition < 0 ||
+                if (of_topic == partitions.end() || at->offset < 0 || at->partition < 0 ||
                     at->partition >= std::ssize(of_topic->second))
                     continue;
-                const std::int64_t end = of_topic->second[static_cast<std::size_t>(at->partition)];
-                if (end < 0) continue;
-                const auto lag = static_cast<double>(std::max<std::int64_t>(0, end - at->offset));
+                const api::PartitionRow& partition =
+                    *of_topic->second[static_cast<std::size_t>(at->partition)];
+                const auto records = api::lag_of(rows, partition, at->offset);
+                total.add(records);
+                if (!records) continue;
+
+                const auto lag = static_cast<double>(*records);
                 lags.push_back({lag, &group, &*at});
-                sum += lag;
                 largest = std::max(largest, lag);
                 committed += static_cast<double>(at->offset);
                 ++counted;
             }
-            if (counted == 0) continue;
+            if (!total.records()) continue;
+
+            const auto sum = static_cast<double>(*total.records());
             GroupPace& pace =
                 paces_.insert(paces_.end(), before.extract(before.try_emplace({group.id, topic}).first))
                     ->second;

@@ -1,5 +1,6 @@
 #include "metrics/metrics_aggregator.h"
 
+#include "api/analysis/progress.h"
 #include "metrics/catalogue.h"
 
 #include <cmath>
@@ -310,7 +311,8 @@ std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::Partiti
 
 void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>& previous) {
     struct Lag {
-        double sum = 0, max_lag = 0, longest = 0;
+        api::LagSum sum;
+        double max_lag = 0, longest = 0;
         bool has_pace = true;
     };
     auto before = std::exchange(consumption_rates_, {});
@@ -334,9 +336,15 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             std::int64_t end = high_watermark(key.second).value_or(row->second);
             if (const auto known = previous.find(key.second); known != previous.end())
                 end = std::max(end, std::min(known->second, row->second));
-            const auto lag = static_cast<double>(std::max<std::int64_t>(0, end - at.offset));
+            // A commit of this second can be slightly newer than the sample.
+            if (pace.seconds_since_commit == 0) end = std::max(end, at.offset);
+
             Lag& topic = topics[at.topic];
-            topic.sum += lag;
+            const auto records = api::lag_between(at.offset, end);
+            topic.sum.add(records);
+            if (!records) continue;
+
+            const auto lag = static_cast<double>(*records);
             topic.max_lag = std::max(topic.max_lag, lag);
             of_partitions.push_back({{"OffsetLag", 0, at.topic, group.id, at.partition}, lag});
             if (lag > 0 && pace.step <= 0) {
@@ -352,7 +360,8 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             of_partitions.push_back({{"EstimatedTimeLag", 0, at.topic, group.id, at.partition}, time});
         }
         for (const auto& [name, lag] : topics) {
-            points_.push_back({{"SumOffsetLag", 0, name, group.id}, lag.sum});
+            if (!lag.sum.records()) continue;
+            points_.push_back({{"SumOffsetLag", 0, name, group.id}, static_cast<double>(*lag.sum.records())});
             points_.push_back({{"MaxOffsetLag", 0, name, group.id}, lag.max_lag});
             if (lag.has_pace || lag.longest > 0)
                 points_.push_back({{"EstimatedMaxTimeLag", 0, name, group.id}, lag.longest});

@@ -212,7 +212,7 @@ private slots:
             const auto group = bridge.groups().find({slowGroup_.toStdString()});
             const auto lag = group == bridge.groups().end()
                                  ? std::nullopt
-                                 : api::lag_of(bridge.rows(), group->second.offsets);
+                                 : api::lag_of(bridge.rows(), group->second.offsets).records();
             return u"lag %1 of %2"_s.arg(lag.value_or(-1))
                 .arg(bridge.topics().at({orders_.toStdString()}).records);
         };

@@ -1,5 +1,6 @@
 // ripariumctl group list, describe and delete.
 
+#include "api/analysis/progress.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/output.h"
@@ -26,23 +27,28 @@ struct GroupLag {
     Offsets committed, starts, ends;
     std::map<TopicPartition, api::GroupMember> owners;
 
-    /// Returns nullopt if there is no committed offset or the end offset is unknown.
+    /// Returns nullopt if there is no committed offset, the end offset is unknown, or the commit is beyond
+    /// it.
     std::optional<std::int64_t> lag(const TopicPartition& topic_partition) const {
         const auto end = ends.find(topic_partition);
         const auto own = committed.find(topic_partition);
         if (end == ends.end() || own == committed.end()) return {};
-        return std::max<std::int64_t>(0, end->second - own->second);
+        return api::lag_between(own->second, end->second);
     }
-    bool is_partial() const {
-        return std::ranges::any_of(committed, [this](const auto& own) { return !ends.contains(own.first); });
+
+    bool is_empty(const TopicPartition& key) const {
+        return starts.contains(key) && ends.contains(key) && starts.at(key) == ends.at(key);
     }
-    /// The total lag, or nullopt if it is unknown for every partition.
-    std::optional<std::int64_t> lag() const {
-        std::optional<std::int64_t> all;
-        for (const auto& [topic_partition, offset] : committed)
-            if (const auto one = lag(topic_partition)) all = all.value_or(0) + *one;
-        return all;
+
+    api::LagSum total() const {
+        api::LagSum sum;
+        for (const auto& [key, offset] : committed) sum.add(lag(key));
+        for (const auto& [key, member] : owners)
+            if (!committed.contains(key) && !is_empty(key)) sum.add(std::nullopt);
+        return sum;
     }
+    bool is_partial() const { return total().is_partial(); }
+    std::optional<std::int64_t> lag() const { return total().records(); }
 };
 
 std::string lag_text(std::optional<std::int64_t> lag) {
@@ -73,17 +79,36 @@ GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
     return details;
 }
 
+std::string total_lag_text(const api::LagSum& total) {
+    if (!total.records()) return "lag not known";
+    return fmt::format("{}{} behind", total.is_partial() ? "at least " : "",
+                       pluralize(*total.records(), "record"));
+}
+
+/// Explains why partitions have no lag.
+std::string unknown_lag_text(const GroupLag& details) {
+    std::int64_t beyond_end = 0;
+    for (const auto& [key, offset] : details.committed)
+        beyond_end += details.ends.contains(key) && offset > details.ends.at(key);
+
+    std::string out =
+        "Partitions with an unknown end offset (?) or without a valid commit are not included in the lag.\n";
+    if (beyond_end > 0)
+        out += fmt::format("The committed offset is beyond the end of the log in {}, so the group may skip "
+                           "records. Correct it with 'group reset'.\n",
+                           pluralize(beyond_end, "partition"));
+    return out;
+}
+
 std::string text_of(const GroupLag& details) {
     std::string out =
         fmt::format("{}: {}, {}, {}\n", details.group.id, details.group.state,
-                    pluralize(std::ssize(details.group.members), "member"),
-                    details.lag() ? pluralize(*details.lag(), "record") + " behind" : "lag not known");
+                    pluralize(std::ssize(details.group.members), "member"), total_lag_text(details.total()));
     std::int64_t deleted = 0;
     for (const auto& [topic_partition, start] : details.starts)
         if (details.committed.contains(topic_partition))
             deleted += std::max<std::int64_t>(0, start - details.committed.at(topic_partition));
-    if (details.is_partial())
-        out += "Partitions with an unknown end offset (?) are not included in the lag.\n";
+    if (details.is_partial()) out += unknown_lag_text(details);
     if (deleted > 0) out += fmt::format("Records deleted before the group consumed them: {}.\n", deleted);
     Table table{"TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER"};
     Offsets places = details.ends;
@@ -124,9 +149,13 @@ json::object json_of(const GroupLag& details) {
              {"lag", lag_json(details.lag(topic_partition))},
              {"member", owner == details.owners.end() ? json::value() : json::value(owner->second.id)}});
     }
-    return {{"group", details.group.id},          {"state", details.group.state},
-            {"assignor", details.group.assignor}, {"lag", lag_json(details.lag())},
-            {"members", std::move(members)},      {"partitions", std::move(partitions)}};
+    return {{"group", details.group.id},
+            {"state", details.group.state},
+            {"assignor", details.group.assignor},
+            {"lag", lag_json(details.lag())},
+            {"lag_is_partial", details.is_partial()},
+            {"members", std::move(members)},
+            {"partitions", std::move(partitions)}};
 }
 
 int group_list(const Invocation& call) {
@@ -145,8 +174,16 @@ int group_list(const Invocation& call) {
                        {"type", group.type},
                        {"protocol", group.protocol},
                        {"members", group.members.size()},
-                       {"lag", lag_json(details.lag())}});
+                       {"lag", lag_json(details.lag())},
+                       {"lag_is_partial", details.is_partial()}});
     }
+
+    if (groups->is_partial) {
+        if (!call.wants_json() && !all.empty()) print(table.text());
+        return report_failure("The list of groups is incomplete, because a partition of __consumer_offsets "
+                              "is offline (COORDINATOR_NOT_AVAILABLE). Try again when its brokers are back.");
+    }
+
     if (call.wants_json()) return print_json(all);
     if (all.empty() && cluster.is_external())
         report_done("Kafka lists only the groups on which you have the permission Describe.");

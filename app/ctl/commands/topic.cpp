@@ -148,6 +148,7 @@ struct TopicDescription {
     OffsetRanges extents;
     std::vector<api::ConfigEntry> settings; ///< Topic-level overrides only.
     bool tiered = false;
+    bool are_settings_denied = false;
 };
 
 std::string text_of(const TopicDescription& description, const api::RowStore& rows) {
@@ -186,6 +187,7 @@ json::object json_of(const TopicDescription& description, const api::RowStore& r
     json::object& settings = out["config"].emplace_object();
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
+    if (description.are_settings_denied) out["config"] = nullptr;
     json::array& partitions = out["partition_details"].emplace_array();
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
@@ -266,7 +268,8 @@ int topic_describe(const Invocation& call) {
     for (const api::TopicMetadata& topic : response->topics) {
         auto configs = cluster.request<api::ConfigResponse>(
             api::DescribeConfig{{api::ConfigResource::topic, topic.name}});
-        if (!configs && configs.error().code == ErrorCode::topic_authorization_failed) {
+        const bool is_denied = !configs && configs.error().code == ErrorCode::topic_authorization_failed;
+        if (is_denied) {
             report_done(printable(fmt::format("Warning: The configs of {} are not shown. {}", topic.name,
                                               configs.error().detail)));
             configs = api::ConfigResponse();
@@ -279,7 +282,8 @@ int topic_describe(const Invocation& call) {
         if (!extents) return cluster.exit_code();
         std::erase_if(configs->entries,
                       [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
-        const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered};
+        const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered,
+                                           is_denied};
         text += (text.empty() ? "" : "\n") + text_of(description, cluster.rows());
         all.push_back(json_of(description, cluster.rows()));
     }

@@ -73,11 +73,14 @@ struct Group {
     std::vector<GroupMember> members;
     std::vector<GroupOffset> offsets; ///< Committed offsets, sorted by topic and partition.
     std::string protocol{};           ///< The protocol type, such as "consumer" or "connect".
+    /// The members and offsets are missing, because they have not been read or the coordinator is down.
+    bool details_unknown = false;
 };
 
 /// Sorted by ID. Groups that do not exist are omitted.
 struct GroupsResponse {
     std::vector<Group> groups;
+    bool is_partial = false; ///< Groups may be missing, because a coordinator is offline.
 };
 
 /// Omits partitions that have no record at or after the timestamp.

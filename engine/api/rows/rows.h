@@ -201,6 +201,8 @@ struct TopicRow {
     std::int64_t remote_size = 0;   ///< The bytes in the remote tier, which has one copy of each segment.
     std::int64_t local_retention_ms = -2;    ///< The effective local.retention.ms; -2 means retention.ms.
     std::int64_t local_retention_bytes = -2; ///< Likewise, local.retention.bytes.
+    /// Set if a partition's value is unknown. `records` or `size` is then only the sum of the others.
+    bool records_unknown = false, size_unknown = false;
 };
 
 struct PartitionKey {
@@ -252,6 +254,8 @@ struct PartitionRow {
     bool unreadable = false;  ///< A fetch found unreadable data in the leader's log.
     double bytes_in_rate = 0; ///< Bytes per second produced. Every replica grows at this rate.
     std::optional<RemoteLogState> remote; ///< Set if the topic is tiered. `size` is the local part only.
+    /// Set if no leader has reported the offsets or the size. Those members then have no meaning.
+    bool offsets_unknown = false, size_unknown = false;
 };
 
 /// Row keys, also used to report removed rows.

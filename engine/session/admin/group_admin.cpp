@@ -68,6 +68,12 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
         response.groups.push_back(to_api_group(row, *details, *offsets));
     }
     std::ranges::sort(response.groups, {}, &api::Group::id);
+
+    if (command.id.empty()) {
+        const auto is_offline = co_await client::has_offline_coordinator(client, "__consumer_offsets");
+        if (!is_offline) co_return is_offline.error();
+        response.is_partial = *is_offline;
+    }
     co_return std::move(response);
 }
 

@@ -1,5 +1,7 @@
 #include "session/admin/transaction_admin.h"
 
+#include "kafka/client/admin/group_batch.h"
+
 #include <algorithm>
 
 namespace admin {
@@ -91,6 +93,15 @@ Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client:
     if (!before) co_return explain_missing_api(before.error());
     const auto known = co_await client::list_transactions(client);
     if (!known) co_return explain_missing_api(known.error());
+
+    // The open transactions of an offline coordinator would look like hanging ones.
+    const auto is_offline = co_await client::has_offline_coordinator(client, "__transaction_state");
+    if (!is_offline) co_return is_offline.error();
+    if (*is_offline)
+        co_return base::Error(kafka::ErrorCode::coordinator_not_available,
+                              "The transactions cannot be listed, because a partition of __transaction_state "
+                              "is offline. Try again when its brokers are back.");
+
     const auto after = co_await client::open_producers(client, command.held_back);
     if (!after) co_return after.error();
     co_return merge_transactions(*known, *before, *after);

@@ -666,6 +666,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
         row.removing = partition.removing;
         row.eligible = partition.eligible;
         row.min_insync_replicas = report.min_insync_replicas;
+        row.offsets_unknown = row.size_unknown = row.leader < 0 && topic.reports[i].topic.empty();
         feed_.put(row);
     }
     count_replicas(topic, 1);

@@ -3,6 +3,8 @@
 #include "api/commands/schema_commands.h"
 #include "base/topics/service_topics.h"
 
+#include <algorithm>
+
 namespace local {
 
 void update_topic_row(const node::TopicReport& report, api::TopicRow& row) {
@@ -27,6 +29,8 @@ void update_topic_totals(const std::vector<node::PartitionReport>& reports,
                          const std::vector<api::PartitionRow>& partitions, api::TopicRow& row) {
     row.size = row.remote_size = row.records = 0;
     row.bytes_in_rate = row.records_in_rate = 0;
+    row.records_unknown = std::ranges::any_of(partitions, &api::PartitionRow::offsets_unknown);
+    row.size_unknown = std::ranges::any_of(partitions, &api::PartitionRow::size_unknown);
     for (std::size_t i = 0; i < reports.size(); ++i) {
         const node::PartitionReport& report = reports[i];
         // Only leaders report sizes, so each follower counts as a full copy.

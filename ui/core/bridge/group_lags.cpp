@@ -52,7 +52,13 @@ void GroupLags::update(qint64 nowMs) {
         // growth.
         if (std::exchange(partitionCounts_[key.id], row.offsets.size()) != row.offsets.size())
             seriesByGroup_.erase(key.id);
-        extend(seriesByGroup_[key.id], api::lag_of(bridge_.rows(), row.offsets).value_or(0), nowMs);
+
+        // A lag that is unknown only for a moment does not end the series.
+        const auto lag = api::lag_of(bridge_.rows(), row.offsets).records();
+        if (lag)
+            extend(seriesByGroup_[key.id], *lag, nowMs);
+        else if (const Line* line = find(key.id); line && nowMs - line->back().timeMs > min_trend_series_ms)
+            seriesByGroup_.erase(key.id);
     }
 }
 

@@ -88,6 +88,10 @@ QString textIfKnown(const api::ClusterRow& cluster, api::DataKind kind, const QS
     return isKnown(cluster, kind) ? text : QString(format::none);
 }
 
+QString sumText(const QString& text, bool isPartial) {
+    return isPartial ? u"≥ "_s + text : text;
+}
+
 QString dataUnavailableReason(const api::ClusterRow& cluster, api::DataKind kind) {
     if (!cluster.external) return {};
     const auto found = cluster.external->data.find(kind);

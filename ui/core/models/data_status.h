@@ -16,6 +16,9 @@ bool isBytesOutKnown(const api::ClusterRow& cluster);
 /// Returns `text` if the kind is known, and otherwise a dash.
 QString textIfKnown(const api::ClusterRow& cluster, api::DataKind kind, const QString& text);
 
+/// Returns the text of a sum, marked as a lower bound if some of its terms are unknown.
+QString sumText(const QString& text, bool isPartial);
+
 /// Returns why the cluster does not support or permit reading this kind, or an empty string if it does.
 QString dataUnavailableReason(const api::ClusterRow& cluster, api::DataKind kind);
 

@@ -598,15 +598,16 @@ QString tieredSizeText(std::int64_t local, std::int64_t remote) {
 }
 
 QString topicContents(const api::TopicRow& topic) {
-    return QStringList{partitionCountText(topic.partitions),
-                       topic.records == 1
-                           ? EventText::tr("1 record")
-                           : EventText::tr("%1 records")
-                                 .arg(topic.records < 10'000
-                                          ? format::number(topic.records)
-                                          : format::shortNumber(static_cast<double>(topic.records))),
-                       tieredSizeText(topic.size, topic.remote_size)}
-        .join(QStringLiteral(", "));
+    const QString count = topic.records < 10'000 ? format::number(topic.records)
+                                                 : format::shortNumber(static_cast<double>(topic.records));
+    QStringList parts{partitionCountText(topic.partitions)};
+    if (topic.records_unknown)
+        parts << EventText::tr("an unknown number of records");
+    else
+        parts << (topic.records == 1 ? EventText::tr("1 record") : EventText::tr("%1 records").arg(count));
+
+    if (!topic.size_unknown) parts << tieredSizeText(topic.size, topic.remote_size);
+    return parts.join(QStringLiteral(", "));
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/dataflow/flow_builder.h"
 
+#include "api/analysis/progress.h"
 #include "base/topics/service_topics.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/partition_text.h"
@@ -288,10 +289,10 @@ private:
 } // namespace
 
 std::optional<qint64> FlowGroup::lag() const {
-    std::optional<qint64> sum;
+    api::LagSum sum;
     for (const auto& [name, topic] : topics)
-        if (topic.lag) sum = sum.value_or(0) + *topic.lag;
-    return sum;
+        if (topic.lag || topic.commitRate) sum.add(topic.lag);
+    return sum.records();
 }
 
 FlowGraph buildFlowGraph(const FlowInputs& inputs) {

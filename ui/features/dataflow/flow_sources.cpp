@@ -84,7 +84,7 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
         for (const api::GroupOffset& place : row.offsets)
             if (!group.topics.contains(place.topic))
                 group.topics[place.topic] = {
-                    knowsLag ? api::lag_of(bridge.rows(), row.offsets, place.topic) : std::nullopt,
+                    knowsLag ? api::lag_of(bridge.rows(), row.offsets, place.topic).records() : std::nullopt,
                     lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now)};
     }
     for (const api::Group& described : groups_.groups) {

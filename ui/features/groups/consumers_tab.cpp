@@ -47,8 +47,8 @@ void ConsumersTab::refresh() {
                        groupStateHelp(group.state)),
               countCell(std::ssize(members), tr("Members that are assigned partitions of this topic")),
               countCell(std::ssize(partitions), tr("Partitions with a member or a committed offset")),
-              countCell(api::lag_of(cluster_.bridge().rows(), group.offsets, topic_),
-                        tr("Records of this topic that the group has not consumed yet"))}});
+              totalLagCell(api::lag_of(cluster_.bridge().rows(), group, topic_),
+                           tr("Records of this topic that the group has not consumed yet"))}});
     }
     if (lines.empty()) showEmptyState();
     list_->set(std::move(lines));

@@ -91,9 +91,9 @@ void GroupPage::showFacts() {
     const api::Group* it = group();
     state_->set(it ? groupStateText(it->state) : QString(), groupStateColors(it ? it->state : ""));
     if (!it) return summaryLabel_->clear();
-    const qint64 lag = api::lag_of(cluster_.bridge().rows(), it->offsets).value_or(0);
-    QString behind = lag == 1 ? tr("1 record behind") : tr("%1 records behind").arg(format::number(lag));
-    if (const auto ms = partitionsTab_->behindMs(); ms && lag > 0)
+    const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
+    QString behind = totalLagText(lag);
+    if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0)
         behind = tr("%1, %2").arg(behind, format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000));
     QStringList summaryParts{memberCount(it->members.size()), behind};
     if (const auto unknown = groupOffsetsOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)

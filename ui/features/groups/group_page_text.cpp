@@ -1,5 +1,6 @@
 #include "ui/features/groups/group_page_text.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 
@@ -69,6 +70,26 @@ std::vector<api::GroupOffset> groupOffsetsOf(const ClusterContext& cluster, cons
         for (const auto& [index, offset] : offsets) places.push_back({topic, index, offset});
     }
     return places;
+}
+
+QString totalLagText(const api::LagSum& lag) {
+    const auto records = lag.records();
+    if (!records) return GroupPageText::tr("lag unknown");
+
+    const QString behind = records == 1
+                               ? GroupPageText::tr("1 record behind")
+                               : GroupPageText::tr("%1 records behind").arg(format::number(*records));
+    return lag.is_partial() ? GroupPageText::tr("at least %1").arg(behind) : behind;
+}
+
+LineCell totalLagCell(const api::LagSum& lag, const QString& help) {
+    if (!lag.is_partial()) return countCell(lag.records(), help);
+
+    LineCell cell =
+        countCell(lag.records(), GroupPageText::tr("The lag of some partitions is unknown: an offset is "
+                                                   "missing, or the commit is beyond the end of the log."));
+    if (lag.records()) cell.text = sumText(cell.text, lag.is_partial());
+    return cell;
 }
 
 } // namespace ui

@@ -1,6 +1,8 @@
 #pragma once
 // Shared helpers for a consumer group's state text and offsets. UI thread.
 
+#include "api/analysis/progress.h"
+#include "ui/core/models/lines_model.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/colors.h"
 
@@ -21,5 +23,10 @@ QString groupEditDisabledReason(const ClusterContext& cluster, const api::Group&
 
 /// The committed offsets, plus offset -1 for the other partitions of the same topics.
 std::vector<api::GroupOffset> groupOffsetsOf(const ClusterContext& cluster, const api::Group& group);
+
+/// "12 records behind", "at least 12 records behind" or "lag unknown".
+QString totalLagText(const api::LagSum& lag);
+/// "12", "≥ 12" or a dash. `help` is the tooltip of an exact value.
+LineCell totalLagCell(const api::LagSum& lag, const QString& help);
 
 } // namespace ui

@@ -106,20 +106,24 @@ void GroupPartitionsTab::showPartitions() {
     for (const auto& [key, place] : places) {
         const auto row = cluster_.bridge().partitions().find(key);
         std::optional<qint64> end, lag;
-        if (row != cluster_.bridge().partitions().end()) end = row->second.high_watermark;
+        if (row != cluster_.bridge().partitions().end() && !row->second.offsets_unknown)
+            end = row->second.high_watermark;
         if (place.committed)
             lag = api::lag_of(cluster_.bridge().rows(),
                               api::GroupOffset{key.topic, key.partition, *place.committed});
-        lines.push_back({u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
-                         {{qt(key.topic), {}, {}},
-                          {QString::number(key.partition), key.partition, {}},
-                          idCell(place.committed),
-                          idCell(end),
-                          countCell(lag),
-                          timeLagCell(key, lag),
-                          {place.member ? nameOf(group_, *place.member) : QString(),
-                           {},
-                           place.member ? qt(place.member->id) : QString()}}});
+        const bool isBeyondEnd = !lag && end && place.committed > end;
+        lines.push_back(
+            {u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
+             {{qt(key.topic), {}, {}},
+              {QString::number(key.partition), key.partition, {}},
+              idCell(place.committed),
+              idCell(end),
+              countCell(lag,
+                        isBeyondEnd ? tr("The committed offset is beyond the end of the log.") : QString()),
+              timeLagCell(key, lag),
+              {place.member ? nameOf(group_, *place.member) : QString(),
+               {},
+               place.member ? qt(place.member->id) : QString()}}});
     }
     partitions_->set(std::move(lines));
 }

@@ -38,6 +38,10 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (!list_->key().isEmpty()) QGuiApplication::clipboard()->setText(list_->key());
     });
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        const auto* listed = response.get_if<api::GroupsResponse>();
+        isListPartial_ = listed && listed->is_partial;
+    });
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &GroupsPage::refresh);
     refresh();
@@ -45,10 +49,11 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
 
 void GroupsPage::refresh() {
     std::vector<Line> lines;
-    qint64 behind = 0;
+    api::LagSum behind;
+    if (isListPartial_) behind.add(std::nullopt);
     GroupLags& lags = GroupLags::of(cluster_.bridge());
     lags.update(QDateTime::currentMSecsSinceEpoch());
-    for (const api::Group& group : groups_) {
+    for (api::Group& group : groups_) {
         const auto isAboutGroup = [&](const api::Problem& problem) {
             return problem.client && problem.client->health.group == group.id;
         };
@@ -59,9 +64,12 @@ void GroupsPage::refresh() {
         const api::RowStore& rows = cluster_.bridge().rows();
         const auto row = rows.groups.find({group.id});
         const bool hasRow = row != rows.groups.end() && !row->second.offsets.empty();
-        const std::optional<qint64> lag = api::lag_of(rows, hasRow ? row->second.offsets : group.offsets);
-        behind += lag.value_or(0);
-        const auto members = static_cast<qlonglong>(group.members.size());
+        if (hasRow && !group.details_unknown) group.offsets = row->second.offsets;
+        const api::LagSum lag = api::lag_of(rows, group);
+        behind.add(lag);
+
+        std::optional<qint64> members;
+        if (!group.details_unknown) members = std::ssize(group.members);
         const auto textCell = [](const std::string& word) {
             return LineCell{word.empty() ? QString(format::none) : qt(word), {}, {}};
         };
@@ -73,18 +81,17 @@ void GroupsPage::refresh() {
                        groupStateHelp(group.state)),
               textCell(group.type),
               textCell(group.protocol),
-              {format::number(members), members, {}},
-              countCell(lag, tr("Records that the group has not consumed yet")),
+              countCell(members),
+              totalLagCell(lag, tr("Records that the group has not consumed yet")),
               {trendArrow(line), line ? GroupLags::trend(*line).value_or(0) : 0, trendText(line)}}});
     }
     list_->set(std::move(lines));
     list_->table().viewport()->update(); // The trend lines advance even without changes.
     const int groups = list_->count();
-    summary_->setText(
-        groups == 0 ? QString()
-                    : tr("%1 · %2 behind")
-                          .arg(groups == 1 ? tr("1 group") : tr("%1 groups").arg(format::number(groups)),
-                               behind == 1 ? tr("1 record") : tr("%1 records").arg(format::number(behind))));
+    QStringList facts{groups == 1 ? tr("1 group") : tr("%1 groups").arg(format::number(groups)),
+                      totalLagText(behind)};
+    if (isListPartial_) facts << tr("Groups may be missing: a coordinator is offline.");
+    summary_->setText(groups == 0 ? QString() : facts.join(u" · "_s));
     if (groups == 0) showEmptyState();
 }
 
@@ -94,6 +101,9 @@ void GroupsPage::showEmptyState() {
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"groups"_s, tr("No groups to show"), reason)) return;
     if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
+    if (isListPartial_)
+        return empty.offer(u"groups"_s, tr("Could not list consumer groups"),
+                           tr("Groups may be missing: a coordinator is offline."));
     empty.offer(u"groups"_s, tr("No consumer groups yet"),
                 cluster_.isExternal()
                     ? tr("Kafka lists only the groups on which you have the permission Describe.")

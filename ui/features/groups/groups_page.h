@@ -18,6 +18,7 @@ private:
     ClusterContext& cluster_;
     Poller* poller_;
     std::vector<api::Group> groups_;
+    bool isListPartial_ = false;
     QLabel* summary_ = nullptr;
     TableCard* list_ = nullptr;
 };

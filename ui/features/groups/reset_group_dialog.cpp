@@ -3,6 +3,7 @@
 #include "api/analysis/progress.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/partition_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/groups/group_page_text.h"
 
@@ -91,7 +92,8 @@ void ResetGroupDialog::findTime() {
     api::FindOffsets request{{}, *wanted};
     for (const api::GroupOffset& place :
          groupOffsetsOf(cluster_, group_)) // A deleted topic would stall the request.
-        if (api::lag_of(cluster_.bridge().rows(), place)) request.places.push_back(place);
+        if (cluster_.bridge().partitions().contains({place.topic, place.partition}))
+            request.places.push_back(place);
     showPlanError(tr("Looking up offsets…"));
     cluster_.bridge().submit(
         std::move(request), this, [this, number = requestSequence_](const api::ResponseBody& response) {
@@ -155,6 +157,10 @@ void ResetGroupDialog::propose(const std::vector<api::GroupOffset>& places,
     for (const api::GroupOffset& before : places) {
         const auto row = cluster_.bridge().partitions().find({before.topic, before.partition});
         if (row == cluster_.bridge().partitions().end()) continue; // The topic was deleted.
+        if (row->second.offsets_unknown)
+            return showPlanError(tr("The offsets of %1 are unknown. Try again when its leader responds.")
+                                     .arg(partitionName(row->first)));
+
         const std::int64_t first = row->second.log_start_offset;
         const std::int64_t end = std::max(first, row->second.high_watermark);
         if (const auto to = wanted(before, row->second))

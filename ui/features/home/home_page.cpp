@@ -36,6 +36,7 @@ struct Totals {
     double in = 0, out = 0;
     std::int64_t used = 0, size = 0;
     std::int64_t topics = 0, partitions = 0, replicas = 0, records = 0; ///< Without hidden topics.
+    bool areRecordsPartial = false;
     bool isSizeKnown = true; ///< Kafka reports the size of a disk since 3.3 (KIP-827).
     bool known = false;      ///< False if the cluster is stopped and has not reported its topics.
 };
@@ -55,8 +56,10 @@ Totals totalsOf(const SessionBridge& bridge) {
         t.partitions += row.partitions;
         t.replicas += std::int64_t{row.partitions} * row.replication_factor;
         t.records += row.records;
+        t.areRecordsPartial |= row.records_unknown;
     }
     t.known = bridge.cluster().state == api::ClusterState::running || !bridge.topics().empty();
+    t.known &= isKnown(bridge.cluster(), api::DataKind::metadata);
     return t;
 }
 
@@ -68,7 +71,9 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
     strip.set(topics, figure(t.topics), {});
     strip.set(partitions, figure(t.partitions), {}, style::Tone::normal,
               HomePage::tr("%1 replicas").arg(format::number(t.replicas)));
-    strip.set(records, t.known ? format::shortNumber(static_cast<double>(t.records)) : QString(format::none),
+    strip.set(records,
+              t.known ? sumText(format::shortNumber(static_cast<double>(t.records)), t.areRecordsPartial)
+                      : QString(format::none),
               {}, style::Tone::normal,
               HomePage::tr("%1 records: high watermark minus log start offset, summed over partitions. An "
                            "upper bound for compacted topics.")

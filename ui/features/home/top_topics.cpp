@@ -30,6 +30,7 @@ public:
         name_ = qt(row.name);
         setText(readableName(row.name));
         rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
+                : row.records_unknown   ? QString(format::none)
                 : row.records == 1
                     ? TopTopics::tr("1 record")
                     : (isUpperBound ? TopTopics::tr("at most %1 records") : TopTopics::tr("%1 records"))

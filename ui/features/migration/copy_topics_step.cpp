@@ -2,6 +2,7 @@
 
 #include "api/analysis/tier_sizes.h"
 #include "base/topics/service_topics.h"
+#include "ui/core/models/data_status.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"
@@ -93,12 +94,13 @@ void CopyTopicsStep::refresh() {
         const auto matches = [&name](const QRegularExpression& it) { return it.match(name).hasMatch(); };
         if (isNeverCopied(row) || std::ranges::none_of(expressions, matches)) continue;
         const std::int64_t bytes = api::unreplicated_size(source_->rows(), row);
-        matching_.push_back({name, row.records, bytes});
+        matching_.push_back({name, row.records, bytes, row.records_unknown, row.size_unknown});
         lines.push_back({name,
                          {{name, {}, name},
                           countCell(row.partitions),
-                          countCell(row.records),
-                          {format::bytes(bytes), qint64{bytes}, tr("The size of one replica")}}});
+                          countCell(row.records_unknown ? std::nullopt : std::optional<qint64>(row.records)),
+                          {row.size_unknown ? QString(format::none) : format::bytes(bytes), qint64{bytes},
+                           tr("The size of one replica")}}});
     }
     model_.set(std::move(lines));
     onSelectionChanged();
@@ -130,9 +132,12 @@ QString CopyTopicsStep::summary() const {
     for (const MatchingTopic& topic : topics) {
         sum.records += topic.records;
         sum.bytes += topic.bytes;
+        sum.recordsUnknown |= topic.recordsUnknown;
+        sum.sizeUnknown |= topic.sizeUnknown;
     }
     return tr("%n topic(s), %1 records, %2", nullptr, static_cast<int>(topics.size()))
-        .arg(format::shortNumber(static_cast<double>(sum.records)), format::bytes(sum.bytes));
+        .arg(sumText(format::shortNumber(static_cast<double>(sum.records)), sum.recordsUnknown),
+             sumText(format::bytes(sum.bytes), sum.sizeUnknown));
 }
 
 QString CopyTopicsStep::problem() const {

@@ -36,6 +36,7 @@ private:
         QString name;
         std::int64_t records = 0;
         std::int64_t bytes = 0; ///< The size of one replica.
+        bool recordsUnknown = false, sizeUnknown = false;
     };
 
     QStringList typedPatterns() const;

@@ -43,10 +43,11 @@ bool markChangedColumns(const api::PartitionRow& a, const api::PartitionRow& b, 
     mark(moved || !sameProgress(a, b), Model::replicas);
     mark(moved || a.min_insync_replicas != b.min_insync_replicas, Model::state);
     mark(a.leader_epoch != b.leader_epoch, Model::epoch);
-    mark(a.log_start_offset != b.log_start_offset, Model::logStart);
-    mark(a.high_watermark != b.high_watermark, Model::highWatermark);
-    mark(a.log_end_offset != b.log_end_offset, Model::logEnd);
-    mark(a.size != b.size, Model::size);
+    mark(a.log_start_offset != b.log_start_offset || a.offsets_unknown != b.offsets_unknown, Model::logStart);
+    mark(a.high_watermark != b.high_watermark || a.offsets_unknown != b.offsets_unknown,
+         Model::highWatermark);
+    mark(a.log_end_offset != b.log_end_offset || a.offsets_unknown != b.offsets_unknown, Model::logEnd);
+    mark(a.size != b.size || a.size_unknown != b.size_unknown, Model::size);
     return any;
 }
 
@@ -180,6 +181,8 @@ int PartitionsModel::columnCount(const QModelIndex& parent) const {
 
 QString PartitionsModel::text(const api::PartitionRow& row, int column) const {
     const bool isOffset = column == logStart || column == highWatermark || column == logEnd;
+    if ((isOffset && row.offsets_unknown) || (column == size && row.size_unknown))
+        return QString(format::none);
     if (isOffset && !isKnown(bridge_.cluster(), api::DataKind::offsets)) return QString(format::none);
     switch (column) {
     case partition:
@@ -222,7 +225,7 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
     case logStart:
         return tr("The earliest offset that is still retained.");
     case size:
-        if (!isKnown(bridge_.cluster(), api::DataKind::log_sizes))
+        if (row.size_unknown || !isKnown(bridge_.cluster(), api::DataKind::log_sizes))
             return dataUnavailableReason(bridge_.cluster(), api::DataKind::log_sizes);
         if (row.remote)
             return tr("%1 bytes on the leader, %2 in the remote store")

@@ -43,7 +43,9 @@ QColor roleColor(ReplicaChip::Kind kind) {
 
 /// Adds the last stable offset if an open transaction keeps it below the high watermark.
 QString watermarkText(const api::PartitionRow& row) {
-    const QString text = ReplicaSync::tr("high watermark %1").arg(format::id(row.high_watermark));
+    const QString text =
+        ReplicaSync::tr("high watermark %1")
+            .arg(row.offsets_unknown ? QString(format::none) : format::id(row.high_watermark));
     if (row.last_stable_offset.value_or(row.high_watermark) >= row.high_watermark) return text;
     return text + u" · "_s +
            ReplicaSync::tr("last stable offset %1").arg(format::id(*row.last_stable_offset));

@@ -23,7 +23,7 @@ QWidget* openTopicDeletion(DialogFrame* dialog, ClusterContext& cluster, const a
     dialog->addText(warning, style::Tone::bad);
 
     const bool isTyped = cluster.isProduction() || !warning.isEmpty() ||
-                         (!cluster.bridge().cluster().data_dir_is_temporary && topic.records > 0);
+                         (!cluster.bridge().cluster().data_dir_is_temporary && (topic.records > 0 || topic.records_unknown));
     const auto send = [=, &cluster] {
         api::Command deletion = command();
         if (isTyped) deletion.confirm();
@@ -72,7 +72,7 @@ QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic
     });
     form.onChange([=, &form, &partitions = cluster.bridge().partitions(), name = topic.name] {
         const auto found = partitions.find({name, partition->value()});
-        if (found == partitions.end()) return form.setHint(offset, {});
+        if (found == partitions.end() || found->second.offsets_unknown) return form.setHint(offset, {});
         const qint64 start = found->second.log_start_offset, end = found->second.high_watermark;
         const qint64 to = offset->text().isEmpty() ? end : command().offset;
         form.setHint(

@@ -121,8 +121,9 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
                                                   : format::shortNumber(static_cast<double>(it.records))));
     if (api::is_record_count_upper_bound(cluster_.bridge().rows(), it))
         parts.last() = tr("at most %1").arg(parts.last());
-    if (!isKnown(cluster_.bridge().cluster(), api::DataKind::offsets)) parts.removeLast();
-    if (isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
+    if (it.records_unknown || !isKnown(cluster_.bridge().cluster(), api::DataKind::offsets))
+        parts.removeLast();
+    if (!it.size_unknown && isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
         parts << tieredSizeText(it.size, it.remote_size);
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
     return parts.join(u" · "_s);
@@ -148,6 +149,7 @@ void TopicPane::refresh() {
         tr("%1 records at most: high watermark minus log start offset over all partitions; compaction and "
            "transaction markers make the true number smaller.\n%2 bytes on disk, all replicas")
             .arg(format::number(it->records), format::number(it->size)));
+    if (it->records_unknown || it->size_unknown) summaryLabel_->setToolTip({});
     const int bad = partitions_->unhealthy();
     tabs_->setTabText(partitionsTab, bad > 0 ? tr("Partitions ⚠ %1").arg(bad)
                                              : tr("Partitions %1").arg(format::number(it->partitions)));

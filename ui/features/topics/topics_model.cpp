@@ -42,8 +42,8 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
     const bool differs[TopicsModel::columns] = {
         a.internal != b.internal,
         a.partitions != b.partitions,
-        a.records != b.records,
-        a.size != b.size || a.remote_size != b.remote_size,
+        a.records != b.records || a.records_unknown != b.records_unknown,
+        a.size != b.size || a.size_unknown != b.size_unknown || a.remote_size != b.remote_size,
         a.bytes_in_rate != b.bytes_in_rate || a.records_in_rate != b.records_in_rate,
         a.retention_ms != b.retention_ms || a.retention_bytes != b.retention_bytes ||
             a.cleanup_policy != b.cleanup_policy,
@@ -133,9 +133,11 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
     case partitions:
         return format::number(row.partitions);
     case records:
+        if (row.records_unknown) return QString(format::none);
         return (api::is_record_count_upper_bound(bridge_.rows(), row) ? QStringLiteral("≤ ") : QString()) +
                format::number(row.records);
     case size:
+        if (row.size_unknown) return QString(format::none);
         return format::bytes(row.size) +
                (row.remote_size > 0 ? QStringLiteral(" + ") + format::bytes(row.remote_size) : QString());
     case rate:
@@ -170,7 +172,8 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
         if (row.remote_storage) return tierRetentionText(row);
         return tr("retention.ms %1, retention.bytes %2").arg(row.retention_ms).arg(row.retention_bytes);
     case lastRecord:
-        if (!row.last_record_ms) return row.records > 0 ? QString() : tr("There is no record yet.");
+        if (!row.last_record_ms)
+            return row.records > 0 || row.records_unknown ? QString() : tr("There is no record yet.");
         return format::absoluteTime(*row.last_record_ms);
     }
     return {};
@@ -247,13 +250,15 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
 QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
     QByteArray out = "name,partitions,replication_factor,records,size_bytes,bytes_in_per_second,retention_ms,"
                      "retention_bytes,cleanup_policy,last_record_ms,remote_size_bytes\r\n";
+    const auto field = [](qint64 value, bool isUnknown) {
+        return isUnknown ? QByteArray() : QByteArray::number(value);
+    };
     for (const api::TopicRow& row : rows) {
         out += csvField(QString::fromStdString(row.name)) + ',' + QByteArray::number(row.partitions) + ',' +
-               QByteArray::number(row.replication_factor) + ',' + QByteArray::number(qint64{row.records}) +
-               ',' + QByteArray::number(qint64{row.size}) + ',' +
-               QByteArray::number(row.bytes_in_rate, 'f', 1) + ',' +
-               QByteArray::number(qint64{row.retention_ms}) + ',' +
-               QByteArray::number(qint64{row.retention_bytes}) + ',' +
+               QByteArray::number(row.replication_factor) + ',' + field(row.records, row.records_unknown) +
+               ',' + field(row.size, row.size_unknown) + ',' + QByteArray::number(row.bytes_in_rate, 'f', 1) +
+               ',' + field(row.retention_ms, row.cleanup_policy.empty()) + ',' +
+               field(row.retention_bytes, row.cleanup_policy.empty()) + ',' +
                csvField(QString::fromStdString(row.cleanup_policy)) + ',';
         if (row.last_record_ms) out += QByteArray::number(qint64{*row.last_record_ms});
         out += ',' + QByteArray::number(qint64{row.remote_size}) + "\r\n";

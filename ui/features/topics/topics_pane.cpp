@@ -83,12 +83,14 @@ void TopicsPane::buildTable() {
 
 QString TopicsPane::summary() const {
     qint64 topics = 0, partitions = 0, bytes = 0, remoteBytes = 0;
+    bool isSizePartial = false;
     for (int row = 0; row < model_.rowCount(); ++row) {
         const api::TopicRow& topic = model_.topic(row);
         if (isTopicHidden(topic.name)) continue;
         ++topics;
         partitions += topic.partitions;
         bytes += topic.size;
+        isSizePartial |= topic.size_unknown;
         remoteBytes += topic.remote_size;
     }
     if (topics == 0) return {};
@@ -96,7 +98,7 @@ QString TopicsPane::summary() const {
         QStringList{topics == 1 ? tr("1 topic") : tr("%1 topics").arg(format::number(topics)),
                     partitions == 1 ? tr("1 partition") : tr("%1 partitions").arg(format::number(partitions)),
                     textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes,
-                                tieredSizeText(bytes, remoteBytes))}
+                                sumText(tieredSizeText(bytes, remoteBytes), isSizePartial))}
             .join(u" · "_s);
     if (const qint64 hidden = model_.rowCount() - topics; hidden > 0)
         all += u" · "_s + tr("%1 internal hidden").arg(format::number(hidden));

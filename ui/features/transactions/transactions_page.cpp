@@ -147,7 +147,7 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
         for (const api::TransactionPartition& place : transaction->places) {
             const auto row = cluster_.bridge().partitions().find({place.topic, place.partition});
             std::optional<qint64> stable, watermark;
-            if (row != cluster_.bridge().partitions().end()) {
+            if (row != cluster_.bridge().partitions().end() && !row->second.offsets_unknown) {
                 stable = row->second.last_stable_offset;
                 watermark = row->second.high_watermark;
             }

@@ -233,4 +233,21 @@ Awaitable<bool> lacks_offsets_topic(const ClusterClient& cluster) {
     co_return !metadata && metadata.error().code == ErrorCode::unknown_topic_or_partition;
 }
 
+Awaitable<base::Result<bool>> has_offline_coordinator(const ClusterClient& cluster, const char* topic) {
+    const StatePtr state = cluster.state();
+    const std::vector<std::string> names(1, topic);
+    const auto metadata = co_await state->refresh_metadata(names);
+    if (!metadata) {
+        const ErrorCode code = metadata.error().code;
+        if (code == ErrorCode::unknown_topic_or_partition || code == ErrorCode::topic_authorization_failed)
+            co_return false;
+        co_return metadata.error();
+    }
+
+    for (const Topic& described : metadata->topics)
+        for (const Partition& partition : described.partitions)
+            if (partition.leader < 0) co_return true;
+    co_return false;
+}
+
 } // namespace client

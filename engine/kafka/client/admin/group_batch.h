@@ -28,5 +28,8 @@ Awaitable<base::Result<std::vector<GroupSnapshot>>> read_groups(std::shared_ptr<
 Awaitable<base::Result<std::vector<GroupSnapshot>>> read_all_groups(const ClusterClient& cluster);
 /// Whether a broker says that __consumer_offsets does not exist.
 Awaitable<bool> lacks_offsets_topic(const ClusterClient& cluster);
+/// Whether a partition of a coordinator's topic has no leader. ListGroups and ListTransactions omit its
+/// entries without an error. False if the topic does not exist, or is hidden from the principal.
+Awaitable<base::Result<bool>> has_offline_coordinator(const ClusterClient& cluster, const char* topic);
 
 } // namespace client

@@ -173,6 +173,12 @@ void add_derived(json::object& object, const api::BrokerRow& row) {
     add_if_set(object, "volume_full", row.volume_full);
 }
 
+void add_derived(json::object& object, const api::TopicRow& row) {
+    if (row.records_unknown) set_unknown(object, {"records"});
+    if (row.size_unknown) set_unknown(object, {"size"});
+    if (row.cleanup_policy.empty()) set_unknown(object, {"remote_storage"});
+}
+
 void add_derived(json::object& object, const api::LinkRow& row) {
     add_described(object, row.state);
     object["from"] = row.key.from_az;
@@ -313,6 +319,25 @@ json::array nodes_json(const api::RowStore& rows, api::NodeKind kind, const std:
     return array;
 }
 
+/// One round of polls yields no rates. Kafka's APIs report neither connections nor remote sizes, and disks
+/// only for a broker that answers DescribeLogDirs.
+void set_unmeasured_values(json::object& status) {
+    for (json::value& az : status["azs"].as_array())
+        set_unknown(az.as_object(), {"bytes_in_rate", "bytes_out_rate"});
+
+    for (json::value& topic : status["topics"].as_array())
+        if (topic.at("remote_storage") != false) set_unknown(topic.as_object(), {"remote_size"});
+
+    for (json::value& entry : status["brokers"].as_array()) {
+        json::object& broker = entry.as_object();
+        set_unknown(broker, {"bytes_in_rate", "bytes_out_rate", "connections"});
+        if (broker["disk_size"] != 0) continue;
+
+        set_unknown(broker, {"disk_size"});
+        if (broker["disk_used"] == 0) set_unknown(broker, {"disk_used"});
+    }
+}
+
 json::object external_json(const api::ExternalRow& row, std::int64_t now_ms) {
     json::object object;
     add_described(object, row);
@@ -351,6 +376,8 @@ json::object partition_json(const api::PartitionRow& row, const api::Reach& reac
     add_described(object, row.key);
     add_described(object, row);
     if (!row.min_insync_replicas) set_unknown(object, {"min_insync_replicas"});
+    if (row.offsets_unknown) set_unknown(object, {"log_start_offset", "high_watermark", "log_end_offset"});
+    if (row.size_unknown) set_unknown(object, {"size"});
     add_if_set(object, "lost_records", row.lost.committed);
     add_if_set(object, "truncated_records", row.lost.uncommitted);
     add_if_set(object, "damaged", row.damaged);
@@ -377,7 +404,10 @@ json::object status_json(const api::RowStore& rows, bool lists_partitions, std::
     add_member(status, "partitions", summary.partitions);
     if (!api::are_topics_known(rows))
         for (auto& count : status["partitions"].as_object()) count.value() = nullptr;
-    if (rows.cluster.external) status["external"] = external_json(*rows.cluster.external, now_ms);
+    if (rows.cluster.external) {
+        status["external"] = external_json(*rows.cluster.external, now_ms);
+        set_unmeasured_values(status);
+    }
     if (!lists_partitions) return status;
     const api::Reach reach(rows);
     json::array& details = status["partition_details"].emplace_array();

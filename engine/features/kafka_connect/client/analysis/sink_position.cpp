@@ -1,5 +1,6 @@
 #include "features/kafka_connect/client/analysis/sink_position.h"
 
+#include "api/analysis/progress.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -30,21 +31,31 @@ SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
     const bool starts_at_end = setting(report.config, "consumer.override.auto.offset.reset") == "latest";
     const std::int64_t explained =
         std::max<std::int64_t>(1, std::strtoll(setting(report.config, "flush.size").c_str(), nullptr, 10));
+    api::LagSum total;
     for (const std::string& topic : topics_of(report)) {
         api::PartitionKey key{topic, 0};
         for (; const auto row = rows.partition(key); ++key.partition) {
+            if (row->offsets_unknown) {
+                total.add(std::nullopt);
+                continue;
+            }
+
             const auto found = committed.find(key);
             const std::int64_t end = row->high_watermark;
             const std::int64_t next = found != committed.end() ? std::min(found->second, end)
                                       : starts_at_end          ? end
                                                                : 0;
             const std::int64_t lag = std::max<std::int64_t>(0, end - std::max(next, row->log_start_offset));
-            position.lag = position.lag.value_or(0) + lag;
+            // The row of a partition that receives records can be older than the commit.
+            const bool is_beyond_end =
+                found != committed.end() && found->second > end && row->bytes_in_rate == 0;
+            total.add(is_beyond_end ? std::nullopt : std::optional(lag));
             position.committed += next;
             position.backlog += std::max<std::int64_t>(0, lag - explained);
         }
         if (key.partition == 0) position.missing_topics.push_back(topic);
     }
+    position.lag = total.records();
     return position;
 }
 
