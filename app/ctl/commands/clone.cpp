@@ -2,6 +2,7 @@
 
 #include "api/analysis/resource_diff.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/documents/dump_gaps.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
@@ -91,10 +92,14 @@ int clone_cluster(const Invocation& call) {
     BlockingSession session(selection_of(*source), BlockingSession::Rows::without, std::chrono::minutes(10));
     const auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return report_failure(printable(fmt::format("{}: {}", *from, dump.error().detail)));
+    if (const auto complete = api::check_complete(*dump, api::DumpUse::clone); !complete)
+        return report_failure(
+            printable(fmt::format("{}: {} No clone was created.", *from, complete.error().detail)));
+
     const api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
     for (const std::string& warning : dump->warnings) std::cerr << "Warning: " << printable(warning) << '\n';
     for (const std::string& note : clone.notes) std::cerr << "Note: " << printable(note) << '\n';
-    std::filesystem::create_directories(file.parent_path(), error);
+    const bool is_folder_new = std::filesystem::create_directories(file.parent_path(), error);
     if (const auto saved = local::save_cluster_document(file, clone.document); !saved)
         return report_failure(saved.error().detail);
 
@@ -107,6 +112,7 @@ int clone_cluster(const Invocation& call) {
     const auto copied = populate_clone(file, *clone.document.layout, *source, copy);
     if (!copied) {
         const bool removed = local::delete_cluster_files(file, data_dir).has_value();
+        if (is_folder_new) std::filesystem::remove(file.parent_path(), error);
         return report_failure(
             printable(copied.error().detail) +
             (removed ? " No clone was created." : " Delete the incomplete clone before you try again."));

@@ -2,6 +2,7 @@
 
 #include "session/local/topology/document.h"
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/document_schema.h"
@@ -174,12 +175,27 @@ void print_dump_warnings(const std::vector<std::string>& warnings, std::string_v
     for (const std::string& warning : warnings) std::cerr << label << ": " << printable(warning) << '\n';
 }
 
+/// Fails if an outage has left gaps in the dump. With --allow-incomplete, they become warnings.
+base::Result<> accept_dump(const Invocation& call, api::ResourcesResponse& dump) {
+    const auto complete = api::check_complete(dump, api::DumpUse::document);
+    if (!complete && !call.has("--allow-incomplete"))
+        return base::Error(complete.error(),
+                           complete.error().detail +
+                               " To continue without these parts, pass --allow-incomplete.");
+
+    for (const api::DumpGap& gap : dump.gaps) dump.warnings.push_back(gap.message);
+    return {};
+}
+
 int dump_document(const Invocation& call) {
     BlockingSession session(call);
     for (const Feature& feature : all_features())
         if (feature.prepare_session) feature.prepare_session(call, session, nullptr);
-    const auto dump = session.send_request<api::ResourcesResponse>(api::DumpResources{});
+    auto dump = session.send_request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return session.exit_code();
+    if (const auto accepted = accept_dump(call, *dump); !accepted)
+        return report_failure(printable(accepted.error().detail));
+
     const auto selection = select_cluster(call);
     const auto exported =
         api::document_of(*dump, selection && selection->context ? selection->context->name : "");
@@ -200,7 +216,7 @@ bool is_local_cluster_running(const std::string& data_dir) {
 }
 
 /// Reads one side of a comparison. A file stands for what it declares, not for the cluster that it starts.
-base::Result<ComparedCluster> resources_named(const std::string& name) {
+base::Result<ComparedCluster> resources_named(const Invocation& call, const std::string& name) {
     std::error_code error;
     if (std::filesystem::is_regular_file(name, error) ||
         (local::has_document_extension(name) && !std::filesystem::is_directory(name, error))) {
@@ -222,14 +238,17 @@ base::Result<ComparedCluster> resources_named(const std::string& name) {
                                        "window, or with 'ripariumctl serve --data-dir {0}'.",
                                        cluster->data_dir));
     if (!dump) return base::Error(dump.error(), fmt::format("{}: {}", name, dump.error().detail));
+    if (const auto accepted = accept_dump(call, *dump); !accepted)
+        return base::Error(accepted.error(), fmt::format("{}: {}", name, accepted.error().detail));
+
     print_dump_warnings(dump->warnings, "Warning: " + printable(name));
     return ComparedCluster{std::move(dump->resources), api::brokers_of(*dump)};
 }
 
 int compare_clusters(const Invocation& call) {
     constexpr int exit_different = 1, exit_trouble = 2; // As in diff(1).
-    const auto a = resources_named(call.arguments[0]);
-    const auto b = a ? resources_named(call.arguments[1]) : a.error();
+    const auto a = resources_named(call, call.arguments[0]);
+    const auto b = a ? resources_named(call, call.arguments[1]) : a.error();
     if (!b) return report_failure(printable(b.error().detail)), exit_trouble;
     const auto warn_if_one_sided = [](const char* section, const auto& left, const auto& right) {
         if (left.has_value() != right.has_value() && !(left ? left : right)->empty())
@@ -287,6 +306,7 @@ int print_document_schema(const Invocation&) {
 
 // clang-format off
 Commands document_commands() {
+    const Option allow_incomplete{"--allow-incomplete", "", "Continue without the parts that an outage makes unreadable"};
     return {
         {section::documents, "apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers, apply_document,
          with_feature_options({{"--file", "FILE", "The cluster file, in JSON or YAML"},
@@ -295,10 +315,10 @@ Commands document_commands() {
           &Feature::document_options, {output_option, yes_option}),
          "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
         {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file", Target::brokers, dump_document,
-         with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}}, &Feature::document_options, {}),
-         "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
+         with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}, allow_incomplete}, &Feature::document_options, {}),
+         "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning. If an outage makes a part unreadable, the command fails and prints no file.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
-         {output_option},
+         {output_option, allow_incomplete},
          "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
         {section::documents, "document validate", "FILE", "Check a cluster file, its seeds and its schemas without a cluster", Target::no_cluster, validate_document, {},
          "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},

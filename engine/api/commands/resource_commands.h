@@ -147,6 +147,14 @@ struct ApplyResources {
 
 // ---- responses
 
+/// A part of a dump that could not be read because of an outage.
+struct DumpGap {
+    /// `jobs` are connectors, SQL statements and pipelines, which a clone does not have.
+    enum class Part { brokers, resources, jobs };
+    Part part = Part::resources;
+    std::string message;
+};
+
 struct ResourcesResponse {
     ClusterResources resources;
     /// The brokers by rack, as the cluster reports them. It need not be a valid layout for a local cluster.
@@ -156,6 +164,7 @@ struct ResourcesResponse {
     std::optional<ClusterLayout> layout{};            ///< Only of a local cluster, without secrets.
     /// By topic, the keys of the overrides that a local cluster would reject.
     std::map<std::string, std::vector<std::string>> foreign_configs{};
+    std::vector<DumpGap> gaps{}; ///< See check_complete() in api/documents/dump_gaps.h.
 };
 struct PlanResponse {
     std::vector<ResourceChange> changes;

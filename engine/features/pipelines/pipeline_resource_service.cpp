@@ -1,5 +1,6 @@
 #include "features/pipelines/pipeline_resource_service.h"
 
+#include "api/documents/dump_gaps.h"
 #include "api/documents/pipeline_specs.h"
 #include "session/local/account_link.h"
 
@@ -69,18 +70,19 @@ void PipelineResourceService::plan(const api::ClusterResources& resources, bool 
 void PipelineResourceService::add_to_dump(api::ResourcesResponse dump,
                                           const router::Responder::Callback& callback) {
     if (account_.document().empty()) return callback(std::move(dump));
-    ask_account(
-        api::DumpResources{}, [callback, extended = std::move(dump)](const api::ResponseBody& body) mutable {
-            if (const auto* own = body.get_if<api::ResourcesResponse>()) {
-                for (const api::PipelineSection& section : api::pipeline_sections)
-                    extended.resources.*section.list = own->resources.*section.list;
-                extended.warnings.insert(extended.warnings.end(), own->warnings.begin(), own->warnings.end());
-            } else {
-                extended.warnings.push_back("Any Lambda mappings and Firehose streams were left out. " +
-                                            body.get<api::Failed>().detail);
-            }
-            callback(std::move(extended));
-        });
+    ask_account(api::DumpResources{}, [callback,
+                                       extended = std::move(dump)](const api::ResponseBody& body) mutable {
+        if (const auto* own = body.get_if<api::ResourcesResponse>()) {
+            for (const api::PipelineSection& section : api::pipeline_sections)
+                extended.resources.*section.list = own->resources.*section.list;
+            extended.warnings.insert(extended.warnings.end(), own->warnings.begin(), own->warnings.end());
+        } else {
+            const auto& failed = body.get<api::Failed>();
+            api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,
+                                 "The Lambda mappings and Firehose streams cannot be read. " + failed.detail);
+        }
+        callback(std::move(extended));
+    });
 }
 
 } // namespace pipelines

@@ -28,6 +28,7 @@ struct MixedCluster : rig::PageFixture {
         row.leader = 1;
         row.replicas = {1, 2, 3};
         row.isr = std::move(isr);
+        row.min_insync_replicas = 1;
         script.feed().put(row);
         settle();
     }

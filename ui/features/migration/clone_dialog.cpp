@@ -1,6 +1,7 @@
 #include "ui/features/migration/clone_dialog.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
@@ -103,6 +104,10 @@ void CloneDialog::read() {
 }
 
 void CloneDialog::showDump(const api::ResourcesResponse& dump) {
+    if (const auto complete = api::check_complete(dump, api::DumpUse::clone); !complete)
+        return banner_->showMessage(Banner::Kind::bad, qt(complete.error().detail), tr("Retry"),
+                                    [this] { read(); });
+
     api::LocalDocument clone = api::clone_of(dump, "clone");
     QStringList notes = toStringList(dump.warnings) + toStringList(clone.notes);
     notes.removeDuplicates();

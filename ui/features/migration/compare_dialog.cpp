@@ -1,6 +1,7 @@
 #include "ui/features/migration/compare_dialog.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -124,7 +125,11 @@ void CompareDialog::read(Side& side) {
     side.requested = true;
     const auto onResponse = [this, &side, name, sequence = side.sequence](const api::ResponseBody& response) {
         if (sequence != side.sequence) return;
-        if (const auto* dump = response.get_if<api::ResourcesResponse>())
+        const auto* dump = response.get_if<api::ResourcesResponse>();
+        const auto complete = dump ? api::check_complete(*dump, api::DumpUse::document) : base::Result<>();
+        if (!complete)
+            side.failure = qt(complete.error().detail);
+        else if (dump)
             side.contents = ComparedSide{name, false, dump->resources, toStringList(dump->warnings),
                                          api::brokers_of(*dump)};
         else if (const auto* failed = response.get_if<api::Failed>())

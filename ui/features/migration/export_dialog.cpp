@@ -1,6 +1,7 @@
 #include "ui/features/migration/export_dialog.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
@@ -47,6 +48,10 @@ QString ExportDialog::documentName() const {
 }
 
 void ExportDialog::showDump(const api::ResourcesResponse& dump) {
+    if (const auto complete = api::check_complete(dump, api::DumpUse::document); !complete)
+        return banner_->showMessage(Banner::Kind::bad, qt(complete.error().detail), tr("Retry"),
+                                    [this] { read(); });
+
     api::LocalDocument exported = api::document_of(dump, documentName().toStdString());
     document_ = std::move(exported.document);
     banner_->hide();

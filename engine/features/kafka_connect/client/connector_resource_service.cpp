@@ -1,6 +1,7 @@
 #include "features/kafka_connect/client/connector_resource_service.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "features/kafka_connect/api/connector_commands.h"
 #include "features/kafka_connect/api/connector_plan.h"
 #include "features/kafka_connect/client/transport/connect_json.h"
@@ -97,7 +98,8 @@ void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
                         "keys that you rely on.");
         } else if (const auto& failed = listing.get<api::Failed>();
                    !failed.is(base::ErrorCategory::not_supported)) {
-            extended.warnings.push_back("The connectors were left out. " + failed.detail);
+            api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,
+                                 "The connectors cannot be read. " + failed.detail);
         }
         if (extended.resources.connectors)
             for (api::ConnectorSpec& spec : *extended.resources.connectors)

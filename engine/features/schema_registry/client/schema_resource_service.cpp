@@ -1,6 +1,7 @@
 #include "features/schema_registry/client/schema_resource_service.h"
 
 #include "api/commands/record_commands.h"
+#include "api/documents/dump_gaps.h"
 
 namespace schema_registry {
 
@@ -54,7 +55,8 @@ void SchemaResourceService::add_to_dump(api::RequestId request_id, api::Response
         if (auto specs = dump_schemas(client, stop))
             dump.resources.schemas = std::move(*specs);
         else
-            dump.warnings.push_back("The schemas were left out. " + specs.error().detail);
+            api::add_unread_part(dump, api::DumpGap::Part::resources, specs.error(),
+                                 "The schemas cannot be read. " + specs.error().detail);
         return dump;
     });
 }

@@ -2,6 +2,7 @@
 
 #include "api/analysis/resource_diff.h"
 #include "api/commands/metadata_commands.h"
+#include "api/documents/dump_gaps.h"
 #include "base/log.h"
 #include "features/sql/client/script_plan.h"
 
@@ -52,7 +53,7 @@ void SqlResourceService::read_state(const std::function<void(const base::Result<
                                    &api::TopicMetadata::name) == 0)
                 return callback(ServerState());
             callback(base::Error(
-                base::ErrorCategory::aborted,
+                base::ErrorCategory::refused,
                 "Reading the stored statements needs a SQL server, which would also run their queries. To "
                 "allow that for a writable context, add --start-sql to dump or apply."));
         });
@@ -145,7 +146,8 @@ void SqlResourceService::add_to_dump(api::ResourcesResponse dump,
                         ": An earlier version created it. If it is created again, some casts and functions "
                         "give other results, such as LOG(x), which was LN(x). Check its statement.");
         } else if (!state.error().is(base::ErrorCategory::not_supported)) {
-            result.warnings.push_back("The SQL statements were left out. " + state.error().detail);
+            api::add_unread_part(result, api::DumpGap::Part::jobs, state.error(),
+                                 "The SQL statements cannot be read. " + state.error().detail);
         }
         callback(std::move(result));
     });

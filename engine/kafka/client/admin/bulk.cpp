@@ -2,6 +2,7 @@
 
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/acls.h"
+#include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/admin/quotas.h"
 #include "kafka/wire/messages/admin/topics.h"
@@ -177,10 +178,34 @@ list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> brok
         for (const auto& partition : topic.partitions) {
             replicas = std::min(replicas, partition.replica_nodes.size());
             if (partition.leader_id < 0) shape.has_offline_partition = true;
+            shape.brokers.insert(partition.replica_nodes.begin(), partition.replica_nodes.end());
         }
         shape.replication_factor = static_cast<std::int16_t>(replicas);
     }
     co_return shapes;
+}
+
+Awaitable<base::Result<std::vector<Node>>> list_registered_brokers(const ClusterClient& cluster) {
+    const auto state = cluster.state();
+    wire::DescribeClusterRequest request;
+    request.include_fenced_brokers = true;
+    const auto error_of = [](const wire::DescribeClusterResponse& response, bool) {
+        return response.error_code == 0 ? no_error() : broker_error(response.error_code);
+    };
+    const auto done =
+        co_await call_with_retries<wire::DescribeClusterResponse>(state, request, error_of, base::Duration());
+
+    std::vector<Node> nodes;
+    if (!done && kafka::retriable(done.error().code)) co_return done.error();
+    if (!done) co_return nodes;
+
+    for (const auto& broker : done->brokers) {
+        Node& node = nodes.emplace_back();
+        node.id = broker.broker_id;
+        node.endpoint = net::Endpoint(broker.host, static_cast<std::uint16_t>(broker.port));
+        node.rack = broker.rack;
+    }
+    co_return nodes;
 }
 
 Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterClient& cluster,

@@ -6,6 +6,8 @@
 #include "kafka/client/admin/quotas.h"
 #include "kafka/security/scram.h"
 
+#include <set>
+
 namespace client {
 
 /// The items that the cluster rejected, by topic name. The other items have succeeded. The operation itself
@@ -29,12 +31,17 @@ struct TopicShape {
     std::int16_t replication_factor = 0; ///< The smallest, because a reassignment adds replicas for a while.
     bool internal = false;
     bool has_offline_partition = false;
+    std::set<std::int32_t> brokers; ///< Those that hold a replica.
 
     TopicShape() = default;
 };
 /// Lists all topics, as `broker` knows them if it is given and reachable.
 Awaitable<base::Result<std::map<std::string, TopicShape>>>
 list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> broker);
+
+/// Lists the registered brokers, including the fenced ones (KIP-1073). Older brokers than Kafka 4.0 omit
+/// those, and the result is empty if DescribeCluster is refused.
+Awaitable<base::Result<std::vector<Node>>> list_registered_brokers(const ClusterClient& cluster);
 
 struct TopicOverrides {
     std::map<std::string, std::map<std::string, std::string>> by_topic; ///< Without sensitive values.

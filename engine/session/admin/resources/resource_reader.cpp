@@ -3,6 +3,7 @@
 #include "api/acl_text.h"
 #include "api/analysis/internal.h"
 #include "api/analysis/resource_diff.h"
+#include "api/documents/dump_gaps.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/metadata/configs/configs.h"
 #include "session/admin/config_admin.h"
@@ -11,6 +12,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace admin {
 
@@ -30,6 +32,7 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
                                            std::optional<std::int32_t> broker, ResourceSnapshot& snapshot) {
     auto shapes = co_await client::list_topic_shapes(client, broker);
     if (!shapes) co_return shapes.error();
+    for (auto& entry : *shapes) snapshot.brokers_with_replicas.merge(entry.second.brokers);
     std::erase_if(*shapes,
                   [](const auto& one) { return one.second.internal || api::is_internal_topic(one.first); });
     std::vector<std::string> names;
@@ -139,6 +142,53 @@ std::vector<api::AzLayout> brokers_by_rack(const std::vector<client::Node>& node
     return azs;
 }
 
+/// Metadata lists only the `live` brokers, so those that are down are added from the other two sources.
+void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::Node>& live,
+                        const std::vector<client::Node>& registered,
+                        const std::set<std::int32_t>& with_replicas) {
+    std::vector<client::Node> nodes = live;
+    std::set<std::int32_t> ids;
+    for (const client::Node& node : live) ids.insert(node.id);
+
+    for (const client::Node& node : registered) {
+        if (!ids.insert(node.id).second) continue;
+        nodes.push_back(node);
+        if (!with_replicas.contains(node.id))
+            dump.warnings.push_back(fmt::format(
+                "Broker {} is offline and has no replicas. It is included, because it is still registered.",
+                node.id));
+    }
+
+    std::vector<std::int32_t> unknown;
+    std::ranges::set_difference(with_replicas, ids, std::back_inserter(unknown));
+    for (const std::int32_t id : unknown) {
+        client::Node& node = nodes.emplace_back();
+        node.id = id;
+        node.rack = "unknown";
+    }
+    if (!unknown.empty())
+        dump.gaps.push_back(
+            {api::DumpGap::Part::brokers,
+             fmt::format("These brokers are offline, and the cluster does not report their racks: {}.",
+                         fmt::join(unknown, ", "))});
+
+    dump.azs = brokers_by_rack(nodes);
+}
+
+/// Adds one message for each kind of error, so that a denied topic does not hide a failed one.
+void add_unread_configs(api::ResourcesResponse& dump, const client::Rejections& unreadable) {
+    std::map<kafka::ErrorCode, std::vector<std::string>> topics_by_error;
+    for (const auto& [topic, error] : unreadable) topics_by_error[error.code].push_back(topic);
+
+    for (const auto& [code, topics] : topics_by_error) {
+        const base::Error& error = unreadable.at(topics.front());
+        api::add_unread_part(
+            dump, api::DumpGap::Part::resources, error,
+            fmt::format("The configs of {} of the topics cannot be read, such as those of {}: {}",
+                        topics.size(), topics.front(), error.detail));
+    }
+}
+
 /// Returns the settings that a local cluster accepts and would not have anyway.
 std::map<std::string, std::string> notable_broker_config(const api::ConfigResponse& config) {
     // A local cluster has Amazon MSK's defaults for these, which differ from Apache Kafka's.
@@ -190,26 +240,28 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     const std::vector<std::string> no_topics;
     const auto brokers = co_await client.metadata(no_topics);
     if (!brokers) co_return brokers.error();
+    const auto registered = co_await client::list_registered_brokers(client);
+    if (!registered) co_return registered.error();
     auto snapshot = co_await read_resources(client, nullptr, std::nullopt);
     if (!snapshot) co_return snapshot.error();
+
     api::ResourcesResponse dump;
     dump.resources = std::move(snapshot->resources);
-    dump.azs = brokers_by_rack(brokers->nodes);
     dump.warnings = std::move(snapshot->warnings);
+    add_dumped_brokers(dump, brokers->nodes, *registered, snapshot->brokers_with_replicas);
     for (const auto& [type, error] : snapshot->unavailable)
-        dump.warnings.push_back(unavailable_message(type, error));
-    if (const auto& unreadable = snapshot->unreadable_configs; !unreadable.empty())
-        dump.warnings.push_back(
-            fmt::format("The configs of {} of the topics cannot be read, such as those of {}: {}",
-                        unreadable.size(), unreadable.begin()->first, unreadable.begin()->second.detail));
+        api::add_unread_part(dump, api::DumpGap::Part::resources, error, unavailable_message(type, error));
+    add_unread_configs(dump, snapshot->unreadable_configs);
     find_foreign_configs(dump);
+
     api::DescribeConfig of_brokers;
     of_brokers.owner.kind = api::ConfigResource::all_brokers;
     const auto config = co_await describe_config(client, of_brokers);
     if (config)
         dump.broker_config = notable_broker_config(*config);
     else
-        dump.warnings.push_back("The brokers' configuration cannot be read: " + config.error().detail);
+        api::add_unread_part(dump, api::DumpGap::Part::resources, config.error(),
+                             "The brokers' configuration cannot be read: " + config.error().detail);
     co_return dump;
 }
 

@@ -121,6 +121,9 @@ void DocumentService::register_commands(router::CommandRouter& router) {
                     dump->warnings.emplace_back("Some quotas have the temporary values of a scenario. Repeat "
                                                 "this after the scenario, or after a restart.");
                 dump->layout = cluster_.layout;
+                std::erase_if(dump->gaps, [](const api::DumpGap& gap) {
+                    return gap.part == api::DumpGap::Part::brokers;
+                });
                 std::erase_if(dump->layout->broker_config, [](const auto& setting) {
                     const metadata::ConfigDefinition* key = metadata::find_listener_config(setting.first);
                     return !key || key->sensitive();

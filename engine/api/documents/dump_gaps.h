@@ -1,0 +1,20 @@
+#pragma once
+// Decides whether a dump describes its cluster, or only what answered during an outage. Pure; any thread.
+// Source: decision 0147.
+
+#include "api/commands/resource_commands.h"
+#include "base/result.h"
+
+namespace api {
+
+/// Records that a part of the dump is missing because of `error`. What the cluster does not support or permit
+/// is a warning, because a later attempt has the same result. Any other error is a gap.
+void add_unread_part(ResourcesResponse& dump, DumpGap::Part part, const base::Error& error,
+                     std::string message);
+
+enum class DumpUse { document, clone };
+
+/// Fails with `unavailable` if the dump has a gap that matters for this use.
+base::Result<> check_complete(const ResourcesResponse& dump, DumpUse use);
+
+} // namespace api
