@@ -45,20 +45,21 @@ BOOST_DESCRIBE_ENUM(RefusalCause, address_blocked, too_many_connections, too_slo
                     user_unknown, mechanism_other, password_wrong, token_invalid, login_expired, login_broken,
                     iam_refused, acl_missing, acl_denies, policy_missing, policy_denies, security_group)
 BOOST_DESCRIBE_ENUM(ListenerKind, plaintext, tls, scram, sasl_plaintext, iam)
-BOOST_DESCRIBE_ENUM(Verdict, not_running, healthy, maintenance, at_risk, records_lost, unknown, client_failing,
-                    no_controller, writes_refused, offline)
-BOOST_DESCRIBE_ENUM(PartitionState, healthy, under_replicated, at_min_isr, min_isr_unknown, writes_wait, volume_full,
-                    under_min_isr, offline)
+BOOST_DESCRIBE_ENUM(Verdict, not_running, healthy, maintenance, at_risk, records_lost, unknown,
+                    client_failing, no_controller, writes_refused, offline)
+BOOST_DESCRIBE_ENUM(PartitionState, healthy, under_replicated, at_min_isr, min_isr_unknown, writes_wait,
+                    volume_full, under_min_isr, offline)
 BOOST_DESCRIBE_ENUM(NodeCondition, none, killed, stopped, frozen, power_lost, volume_lost, cut_off, disk_full,
                     fenced, offline, maintenance, behind, apart)
 BOOST_DESCRIBE_ENUM(Severity, info, warning, bad)
 BOOST_DESCRIBE_ENUM(ProblemKind, client_unhealthy, az_cut, link_impaired, broker_lost, controller_lost,
                     no_active_controller, quorum_at_minimum, disk_full, disk_nearly_full, disk_slow,
                     volume_full, remote_store_failing, remote_store_slow, remote_segment_damaged,
-                    partitions_offline, writes_refused, writes_wait, min_isr_unknown, under_replicated, at_min_isr,
-                    records_lost, records_truncated, coordinator_damaged, log_unreadable, hanging_transaction,
-                    restart_due, access_warning, key_disabled, certificate_expired, certificate_misplaced,
-                    certificate_expires, service_unavailable, service_jobs_failing, machine_overloaded)
+                    partitions_offline, writes_refused, writes_wait, min_isr_unknown, under_replicated,
+                    at_min_isr, records_lost, records_truncated, coordinator_damaged, log_unreadable,
+                    hanging_transaction, restart_due, access_warning, key_disabled, certificate_expired,
+                    certificate_misplaced, certificate_expires, service_unavailable, service_jobs_failing,
+                    machine_overloaded)
 BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, running, failed)
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,
                     acls, scram_users, quotas, transactions, prometheus)

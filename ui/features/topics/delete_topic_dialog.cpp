@@ -22,8 +22,9 @@ QWidget* openTopicDeletion(DialogFrame* dialog, ClusterContext& cluster, const a
     const QString warning = serviceTopicWarning(topic.name), name = qt(topic.name);
     dialog->addText(warning, style::Tone::bad);
 
-    const bool isTyped = cluster.isProduction() || !warning.isEmpty() ||
-                         (!cluster.bridge().cluster().data_dir_is_temporary && (topic.records > 0 || topic.records_unknown));
+    const bool isTyped =
+        cluster.isProduction() || !warning.isEmpty() ||
+        (!cluster.bridge().cluster().data_dir_is_temporary && (topic.records > 0 || topic.records_unknown));
     const auto send = [=, &cluster] {
         api::Command deletion = command();
         if (isTyped) deletion.confirm();

@@ -5,6 +5,7 @@
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/admin/quotas.h"
+#include "kafka/wire/messages/admin/reassignments.h"
 #include "kafka/wire/messages/admin/topics.h"
 #include "kafka/wire/messages/metadata.h"
 #include "kafka/wire/messages/sasl.h"
@@ -178,11 +179,37 @@ list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> brok
         for (const auto& partition : topic.partitions) {
             replicas = std::min(replicas, partition.replica_nodes.size());
             if (partition.leader_id < 0) shape.has_offline_partition = true;
+            if (partition.isr_nodes.size() >= partition.replica_nodes.size() ||
+                partition.replica_nodes.size() == 1)
+                shape.may_count_added_replicas = false;
             shape.brokers.insert(partition.replica_nodes.begin(), partition.replica_nodes.end());
         }
         shape.replication_factor = static_cast<std::int16_t>(replicas);
     }
     co_return shapes;
+}
+
+Awaitable<base::Result<std::map<std::string, std::int16_t>>>
+list_factors_before_reassignment(const ClusterClient& cluster) {
+    using Response = wire::ListPartitionReassignmentsResponse;
+    const auto state = cluster.state();
+    wire::ListPartitionReassignmentsRequest request;
+    request.timeout_ms = admin_timeout_ms;
+    const auto error_of = [](const Response& response, bool) {
+        return response.error_code == 0 ? no_error()
+                                        : broker_error(response.error_code, response.error_message);
+    };
+    const auto done = co_await call_with_retries<Response>(state, request, error_of, base::Duration());
+    if (!done) co_return done.error();
+
+    std::map<std::string, std::int16_t> factors;
+    for (const auto& topic : done->topics)
+        for (const auto& move : topic.partitions) {
+            const std::int64_t before = std::ssize(move.replicas) - std::ssize(move.adding_replicas);
+            std::int16_t& smallest = factors.try_emplace(topic.name, INT16_MAX).first->second;
+            smallest = static_cast<std::int16_t>(std::clamp<std::int64_t>(before, 1, smallest));
+        }
+    co_return factors;
 }
 
 Awaitable<base::Result<std::vector<Node>>> list_registered_brokers(const ClusterClient& cluster) {

@@ -31,6 +31,8 @@ struct TopicShape {
     std::int16_t replication_factor = 0; ///< The smallest, because a reassignment adds replicas for a while.
     bool internal = false;
     bool has_offline_partition = false;
+    /// No partition has a full ISR, so `replication_factor` may count replicas that a reassignment is adding.
+    bool may_count_added_replicas = true;
     std::set<std::int32_t> brokers; ///< Those that hold a replica.
 
     TopicShape() = default;
@@ -38,6 +40,11 @@ struct TopicShape {
 /// Lists all topics, as `broker` knows them if it is given and reachable.
 Awaitable<base::Result<std::map<std::string, TopicShape>>>
 list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> broker);
+
+/// By topic, the smallest replication factor that its moving partitions had before their reassignment
+/// (KIP-455). It needs an active controller.
+Awaitable<base::Result<std::map<std::string, std::int16_t>>>
+list_factors_before_reassignment(const ClusterClient& cluster);
 
 /// Lists the registered brokers, including the fenced ones (KIP-1073). Older brokers than Kafka 4.0 omit
 /// those, and the result is empty if DescribeCluster is refused.

@@ -54,6 +54,7 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
         topic.config = std::move(overrides->by_topic[name]);
         hide_own_throttle(topic.config);
         if (shape.has_offline_partition) snapshot.offline_topics.insert(name);
+        snapshot.may_count_added_replicas |= shape.may_count_added_replicas;
     }
     co_return base::Result<>();
 }
@@ -175,6 +176,22 @@ void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::
     dump.azs = brokers_by_rack(nodes);
 }
 
+/// A reassignment to a dead broker stays pending, and Metadata lists its old and new replicas together.
+Awaitable<void> exclude_added_replicas(const client::ClusterClient& client, api::ResourcesResponse& dump) {
+    const auto factors = co_await client::list_factors_before_reassignment(client);
+    if (!factors) {
+        api::add_unread_part(dump, api::DumpGap::Part::resources, factors.error(),
+                             "The replication factors are uncertain, because the controller does not list "
+                             "the reassignments: " +
+                                 factors.error().with_name());
+        co_return;
+    }
+
+    for (api::TopicSpec& topic : *dump.resources.topics)
+        if (const auto before = factors->find(topic.name); before != factors->end())
+            topic.replication_factor = std::min(topic.replication_factor, before->second);
+}
+
 /// Adds one message for each kind of error, so that a denied topic does not hide a failed one.
 void add_unread_configs(api::ResourcesResponse& dump, const client::Rejections& unreadable) {
     std::map<kafka::ErrorCode, std::vector<std::string>> topics_by_error;
@@ -252,6 +269,7 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     for (const auto& [type, error] : snapshot->unavailable)
         api::add_unread_part(dump, api::DumpGap::Part::resources, error, unavailable_message(type, error));
     add_unread_configs(dump, snapshot->unreadable_configs);
+    if (snapshot->may_count_added_replicas) co_await exclude_added_replicas(client, dump);
     find_foreign_configs(dump);
 
     api::DescribeConfig of_brokers;

@@ -17,6 +17,7 @@ struct ResourceSnapshot {
     std::set<std::string> offline_topics;         ///< The topics that have a partition without a leader.
     std::vector<std::string> warnings;            ///< What a document cannot express, and was left out.
     std::set<std::int32_t> brokers_with_replicas; ///< Of all topics, including the internal ones.
+    bool may_count_added_replicas = false;        ///< As in client::TopicShape, for any topic.
 
     ResourceSnapshot() = default;
 };
