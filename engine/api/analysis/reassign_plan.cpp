@@ -123,10 +123,11 @@ ReassignPlan plan_moves(const RowStore& rows, const PlanRequest& request, bool s
         while (spread && planner.balance_one_replica(to)) {
         }
         if (to == row.replicas) return;
-        PlannedMove move{row.key, row.replicas, std::move(to), 0};
+        PlannedMove move{row.key, row.replicas, std::move(to), 0, row.size_unknown};
         for (const std::int32_t id : move.to)
             if (!contains(move.from, id)) move.bytes += row.size;
         plan.bytes += move.bytes;
+        plan.size_unknown |= move.size_unknown;
         plan.moves.push_back(std::move(move));
     };
     if (request.partitions.empty())

@@ -22,12 +22,14 @@ struct PlannedMove {
     PartitionKey key;
     std::vector<std::int32_t> from;
     std::vector<std::int32_t> to;
-    std::int64_t bytes = 0; ///< The bytes to copy: the partition's size for each new replica.
+    std::int64_t bytes = 0;    ///< The bytes to copy: the partition's size for each new replica.
+    bool size_unknown = false; ///< `bytes` has no meaning.
 };
 
 struct ReassignPlan {
     std::vector<PlannedMove> moves;              ///< only partitions that change
     std::int64_t bytes = 0;                      ///< The total bytes to copy.
+    bool size_unknown = false;                   ///< `bytes` lacks the moves whose size is unknown.
     std::int32_t partitions_lacking_brokers = 0; ///< Partitions that get fewer replicas than requested.
     /// The replica count of each broker before and after the reassignment.
     std::map<std::int32_t, std::int32_t> before, after;

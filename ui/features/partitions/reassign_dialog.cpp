@@ -1,5 +1,6 @@
 #include "ui/features/partitions/reassign_dialog.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/panes/page_parts.h"
@@ -34,7 +35,7 @@ QVariant MovesModel::data(const QModelIndex& index, int role) const {
     const bool chips = index.column() == before || index.column() == after;
     if (role == Qt::DisplayRole) {
         if (index.column() == partition) return partitionName(it.key);
-        if (index.column() == bytes) return format::bytes(it.bytes);
+        if (index.column() == bytes) return it.size_unknown ? QString(format::none) : format::bytes(it.bytes);
         return brokerList(index.column() == before ? it.from : it.to);
     }
     if (role == Qt::TextAlignmentRole)
@@ -201,10 +202,10 @@ void ReassignDialog::refresh() {
     plan_ = makePlan();
     model_.set(plan_.moves);
     const auto moves = static_cast<qint64>(plan_.moves.size());
-    QString summaryText = moves == 0
-                              ? tr("Nothing to reassign.")
-                              : tr("%1 partitions will be reassigned, copying %2. Reads and writes continue.")
-                                    .arg(format::number(moves), format::bytes(plan_.bytes));
+    QString summaryText =
+        moves == 0 ? tr("Nothing to reassign.")
+                   : tr("%1 partitions will be reassigned, copying %2. Reads and writes continue.")
+                         .arg(format::number(moves), sumText(format::bytes(plan_.bytes), plan_.size_unknown));
     if (plan_.partitions_lacking_brokers > 0)
         summaryText += u' ' + tr("%1 would keep fewer replicas: there are not enough other brokers.")
                                   .arg(format::number(plan_.partitions_lacking_brokers));
