@@ -278,6 +278,16 @@ private slots:
         QCOMPARE(textAt(dialog, table, 0, 2), u"1 of 2 partitions cannot be read"_s);
         QCOMPARE(textAt(dialog, table, 1, 0), QString());
     }
+    void an_unknown_lag_is_a_dash_and_a_partial_one_a_lower_bound() {
+        GroupPagesFixture rig;
+        ui::GroupsPage page(*rig.cluster);
+        page.show();
+        rig.respondWith(
+            {{"beyond", "Empty", "classic", "", {}, {{"orders", 0, 5'000}}},
+             {"partial", "Empty", "classic", "", {}, {{"orders", 0, 5'000}, {"orders", 1, 990}}}});
+        QCOMPARE(textAt(page, u"Consumer groups"_s, 0, 5), u"—"_s);
+        QCOMPARE(textAt(page, u"Consumer groups"_s, 1, 5), u"≥ 10"_s);
+    }
     void deleting_a_group_needs_confirmation() {
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);

@@ -1,0 +1,116 @@
+// A value that has not been read never becomes a default, a zero or "healthy" (decision 0147).
+
+#include "api/analysis/progress.h"
+#include "api/analysis/summary.h"
+#include "api/analysis/what_if.h"
+#include "api/documents/dump_gaps.h"
+#include "row_fixtures.h"
+#include "support/test_program.h"
+
+using namespace api;
+using namespace row_fixtures;
+
+class UnknownValuesTest : public QObject {
+    Q_OBJECT
+
+    static Verdict verdict(const RowStore& rows) { return summary_of(rows, problems_of(rows)).verdict; }
+
+    /// Both partitions of "orders" end at offset 100.
+    static RowStore two_partitions() {
+        RowStore rows = three_azs();
+        for (const std::int32_t index : {0, 1}) put(rows, "orders", index, {1}, {1}, 1).high_watermark = 100;
+        return rows;
+    }
+
+private slots:
+    void an_unread_min_isr_matters_once_a_replica_is_missing() {
+        RowStore rows = three_azs();
+        PartitionRow& row = put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
+        row.min_insync_replicas.reset();
+        QCOMPARE(verdict(rows), Verdict::healthy);
+        QCOMPARE(what_if(rows, {LossKind::az, "b", {}}).count(Outcome::unknown), 1);
+
+        row.isr = {1};
+        QCOMPARE(state_of(row, Reach(rows)), PartitionState::min_isr_unknown);
+        QCOMPARE(verdict(rows), Verdict::unknown);
+    }
+
+    void an_external_cluster_is_healthy_only_after_it_has_answered() {
+        RowStore rows = three_azs();
+        rows.controllers.clear();
+        rows.cluster.external.emplace();
+        QVERIFY(!are_topics_known(rows));
+
+        rows.cluster.external->data[DataKind::metadata] = {};
+        QVERIFY(are_topics_known(rows));
+        QCOMPARE(verdict(rows), Verdict::unknown);
+
+        rows.cluster.external->data[DataKind::quorum].availability = Availability::failing;
+        QCOMPARE(verdict(rows), Verdict::unknown);
+
+        rows.cluster.external->uses_zookeeper = true;
+        QCOMPARE(verdict(rows), Verdict::healthy);
+    }
+
+    void the_quorum_survives_only_if_a_majority_is_known_to() {
+        RowStore rows = three_azs();
+        put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
+        rows.controllers[{103}].az.clear();
+        QCOMPARE(what_if(rows, {LossKind::az, "c", {}}).quorum(), QuorumOutcome::survives);
+        QCOMPARE(what_if(rows, {LossKind::node, {}, controller(101)}).quorum(), QuorumOutcome::survives);
+
+        const Loss first_az{LossKind::az, "a", {}};
+        QCOMPARE(what_if(rows, first_az).quorum(), QuorumOutcome::unknown);
+        QVERIFY(what_if(rows, first_az).partitions.at(0).assumes_quorum);
+
+        rows.controllers[{102}].az = "a";
+        QCOMPARE(what_if(rows, first_az).quorum(), QuorumOutcome::lost);
+
+        rows.controllers.clear();
+        QCOMPARE(what_if(rows, first_az).quorum(), QuorumOutcome::unknown);
+    }
+
+    void a_commit_beyond_the_end_has_no_lag_unless_traffic_explains_it() {
+        RowStore rows = two_partitions();
+        QVERIFY(!lag_of(rows, GroupOffset{"orders", 0, 101}));
+
+        rows.topics[{"orders"}].records_in_rate = 10;
+        QVERIFY(lag_of(rows, GroupOffset{"orders", 0, 101}) == 0);
+        QVERIFY(!lag_of(rows, GroupOffset{"orders", 0, 5'000}));
+    }
+
+    void a_partial_lag_is_a_lower_bound_and_never_zero() {
+        RowStore rows = two_partitions();
+        Group group;
+        QVERIFY(!lag_of(rows, group).records());
+
+        group.members.emplace_back().partitions = {{"orders", 0}, {"orders", 1}};
+        group.offsets = {{"orders", 0, 100}};
+        QVERIFY(!lag_of(rows, group).records());
+
+        group.offsets = {{"orders", 0, 90}, {"orders", 1, 0}};
+        QVERIFY(!lag_of(rows, group).is_partial());
+
+        rows.partitions[{"orders", 1}].offsets_unknown = true;
+        QVERIFY(lag_of(rows, group).is_partial());
+        QVERIFY(lag_of(rows, group).records() == 10);
+    }
+
+    void an_outage_makes_a_dump_incomplete_but_a_denial_only_warns() {
+        ResourcesResponse dump;
+        add_unread_part(dump, DumpGap::Part::resources,
+                        base::Error(kafka::ErrorCode::cluster_authorization_failed), "ACLs");
+        QVERIFY(check_complete(dump, DumpUse::document).has_value());
+        QCOMPARE(dump.warnings.size(), std::size_t{1});
+
+        add_unread_part(dump, DumpGap::Part::jobs, base::Error(), "Connectors");
+        QVERIFY(!check_complete(dump, DumpUse::document));
+        QVERIFY(check_complete(dump, DumpUse::clone).has_value());
+
+        add_unread_part(dump, DumpGap::Part::resources, base::Error(), "Schemas");
+        QVERIFY(!check_complete(dump, DumpUse::clone));
+    }
+};
+
+RIPARIUM_TEST(UnknownValuesTest)
+#include "unknown_values_test.moc"
