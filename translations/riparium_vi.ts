@@ -725,6 +725,10 @@
         <source>%1 lost its volume</source>
         <translation>%1 đã mất ổ đĩa</translation>
     </message>
+    <message>
+        <source>an unknown number of records</source>
+        <translation>số bản ghi chưa rõ</translation>
+    </message>
 </context>
 <context>
     <name>GroupText</name>
@@ -8608,14 +8612,6 @@ rack của controller</translation>
         <translation>Partition</translation>
     </message>
     <message>
-        <source>1 record behind</source>
-        <translation>còn 1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records behind</source>
-        <translation>chậm %1 bản ghi</translation>
-    </message>
-    <message>
         <source>assignor %1</source>
         <translation>assignor %1</translation>
     </message>
@@ -8754,6 +8750,26 @@ rack của controller</translation>
         <source>Stop the group&apos;s consumers first (%1). The group must be empty.</source>
         <translation>Hãy dừng các consumer của group trước (%1). Group phải trống.</translation>
     </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>chưa rõ độ trễ</translation>
+    </message>
+    <message>
+        <source>1 record behind</source>
+        <translation>còn 1 bản ghi</translation>
+    </message>
+    <message>
+        <source>%1 records behind</source>
+        <translation>chậm %1 bản ghi</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>%1 trở lên</translation>
+    </message>
+    <message>
+        <source>The lag of some partitions is unknown: an offset is missing, or the commit is beyond the end of the log.</source>
+        <translation>Chưa rõ độ trễ của một số partition: thiếu offset, hoặc offset đã commit vượt quá cuối log.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPanes</name>
@@ -8868,6 +8884,10 @@ rack của controller</translation>
         <source>No assignments or committed offsets</source>
         <translation>Không có phân công hay offset đã commit</translation>
     </message>
+    <message>
+        <source>The committed offset is beyond the end of the log.</source>
+        <translation>Offset đã commit vượt quá cuối log.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupsPage</name>
@@ -8896,24 +8916,12 @@ rack của controller</translation>
         <translation>Consumer group</translation>
     </message>
     <message>
-        <source>%1 · %2 behind</source>
-        <translation>%1 · còn %2</translation>
-    </message>
-    <message>
         <source>1 group</source>
         <translation>1 group</translation>
     </message>
     <message>
         <source>%1 groups</source>
         <translation>%1 group</translation>
-    </message>
-    <message>
-        <source>1 record</source>
-        <translation>1 bản ghi</translation>
-    </message>
-    <message>
-        <source>%1 records</source>
-        <translation>%1 bản ghi</translation>
     </message>
     <message>
         <source>No groups to show</source>
@@ -8954,6 +8962,10 @@ rack của controller</translation>
     <message>
         <source>Filter groups</source>
         <translation>Lọc nhóm</translation>
+    </message>
+    <message>
+        <source>Groups may be missing: a coordinator is offline.</source>
+        <translation>Có thể thiếu nhóm: một coordinator đang ngoại tuyến.</translation>
     </message>
 </context>
 <context>
@@ -12431,6 +12443,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Afterwards</source>
         <translation>Sau đó</translation>
     </message>
+    <message>
+        <source>depends on the quorum</source>
+        <translation>phụ thuộc vào quorum</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageActions</name>
@@ -12757,6 +12773,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>on a lost volume</source>
         <translation>trên ổ đĩa đã mất</translation>
+    </message>
+    <message>
+        <source>min ISR unknown</source>
+        <translation>chưa rõ ISR tối thiểu</translation>
+    </message>
+    <message>
+        <source>Writes may be refused: some replicas are out of sync, and min.insync.replicas has not been read.</source>
+        <translation>Việc ghi có thể bị từ chối: một số bản sao không đồng bộ, và chưa đọc được min.insync.replicas.</translation>
     </message>
 </context>
 <context>
@@ -14313,6 +14337,30 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1 lost its volume</source>
         <translation>%1 đã mất ổ đĩa</translation>
+    </message>
+    <message>
+        <source>%1 may refuse writes</source>
+        <translation>%1 có thể từ chối ghi</translation>
+    </message>
+    <message>
+        <source>min.insync.replicas has not been read</source>
+        <translation>chưa đọc được min.insync.replicas</translation>
+    </message>
+    <message>
+        <source>the cluster does not report its controllers</source>
+        <translation>cụm không cho biết các controller của nó</translation>
+    </message>
+    <message>
+        <source>Kafka does not report the racks of dedicated controllers</source>
+        <translation>Kafka không cho biết rack của các controller chuyên dụng</translation>
+    </message>
+    <message>
+        <source>The metadata quorum may be lost: %1. Without it, no leader is elected and writes stall</source>
+        <translation>Có thể mất quorum metadata: %1. Khi đó không thể bầu leader và việc ghi bị treo</translation>
+    </message>
+    <message>
+        <source>may refuse writes</source>
+        <translation>có thể từ chối ghi</translation>
     </message>
 </context>
 <context>
@@ -16439,6 +16487,10 @@ phút vừa qua</translation>
     <message>
         <source>The committed offsets are replaced. This cannot be undone.</source>
         <translation>Các offset đã commit sẽ bị thay thế. Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>The offsets of %1 are unknown. Try again when its leader responds.</source>
+        <translation>Chưa rõ các offset của %1. Hãy thử lại khi leader của nó phản hồi.</translation>
     </message>
 </context>
 <context>
@@ -22912,6 +22964,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Partitions offline</source>
         <translation>Partition ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>Health unknown</source>
+        <translation>Chưa rõ tình trạng</translation>
     </message>
 </context>
 <context>
