@@ -12,7 +12,7 @@ import unittest
 
 import clients
 from control_test import status
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, temporary_state_dir
 
 RECORDS = [(b'k%d' % number, b'v', []) for number in range(100)]
 
@@ -104,13 +104,16 @@ class Serve(unittest.TestCase):
                 clients.Confluent.produce(running, 'mine', RECORDS)
 
     def test_an_address_in_use_by_another_program_is_skipped(self):
-        with Server('--preset', 'single') as running:
+        def first_cluster():
+            return Server('--preset', 'single', environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()})
+
+        with first_cluster() as running:
             host = running.address()[0]
         with socket.socket() as taken:
             taken.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             taken.bind((host, 9092))
             taken.listen()
-            with Server('--preset', 'single') as running:
+            with first_cluster() as running:
                 self.assertNotEqual(running.address(), (host, 9092))
                 clients.create_topic(running, 'beside', 1)
 

@@ -121,6 +121,23 @@ private slots:
         QCOMPARE(code_of(client.run(client.cluster.metadata())), ErrorCode::network_exception);
     }
 
+    void a_leader_with_another_or_no_cluster_id_gets_no_record() {
+        for (const auto& id : {std::optional<std::string>("other"), std::optional<std::string>()}) {
+            ScriptedCluster scripted(2, 1);
+            scripted.move_leader(0, 1);
+            scripted.brokers[1]->on(wire::MetadataRequest::api, [id](Call call) {
+                wire::MetadataResponse response;
+                response.cluster_id = id;
+                call.answer(response);
+            });
+
+            Client client({scripted.brokers[0]->endpoint()});
+            QCOMPARE(code_of(client.run(client.cluster.produce_one(record("k", "v")))),
+                     ErrorCode::inconsistent_cluster_id);
+            QCOMPARE(scripted.brokers[1]->count(wire::ProduceRequest::api), 0);
+        }
+    }
+
     void records_are_partitioned_by_key() {
         ScriptedCluster scripted(3, 6);
         Client client(scripted.bootstrap());

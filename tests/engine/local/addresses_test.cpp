@@ -54,6 +54,23 @@ private slots:
         QCOMPARE(user.allocate(user.folder("two")).plan.range, 11);
         QCOMPARE(user.allocate({}).plan.range, 12);
     }
+    void a_released_range_is_avoided_for_an_hour_except_by_its_own_cluster() {
+        const AddressAllocationFixture user;
+        const base::TimestampMs now = base::SystemClock().wall_ms();
+        user.book.mark_released(10, now - 50 * 60'000);
+        user.book.mark_in_use(11); // Its process was killed.
+        user.book.mark_released(12, now - 70 * 60'000);
+
+        QCOMPARE(user.allocate({}).plan.range, 12);
+        QCOMPARE(user.allocate({}, 10).plan.range, 10);
+    }
+    void an_older_range_is_reused_when_all_were_just_released() {
+        const AddressAllocationFixture user;
+        const base::TimestampMs now = base::SystemClock().wall_ms();
+        for (std::int32_t range = 10; range <= 254; ++range) user.book.mark_released(range, now - range);
+
+        QVERIFY(user.allocate({}).plan.range > 100);
+    }
     void the_range_of_a_deleted_folder_is_reused() {
         const AddressAllocationFixture user;
         QCOMPARE(user.allocate(user.folder("one")).plan.range, 10);
