@@ -50,6 +50,10 @@ void WaitingClient::on_interrupt(std::function<void()> stop) {
 }
 
 void WaitingClient::run(Awaitable<void> task) {
+    // A broker may have closed a connection since the last call. A record must not be sent into it.
+    state_->context.restart();
+    state_->context.poll();
+
     bool done = false;
     std::exception_ptr thrown;
     const auto ended = [&](const std::exception_ptr& error) {
