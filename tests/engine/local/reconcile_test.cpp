@@ -173,8 +173,21 @@ private slots:
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.previous_document->network_rules = Rules{"10.0.0.1", "10.0.0.2"};
         inputs.previous_layout->network_rules = Rules{"10.0.0.2", "10.0.0.3"};
-        inputs.document.network_rules = Rules{"10.0.0.1", "10.0.0.4"};
-        QCOMPARE(*local::reconcile(inputs)->layout.network_rules, (Rules{"10.0.0.3", "10.0.0.4"}));
+        inputs.document.network_rules = Rules{"10.0.0.1", "10.0.0.2", "10.0.0.4"};
+        QCOMPARE(*local::reconcile(inputs)->layout.network_rules,
+                 (Rules{"10.0.0.2", "10.0.0.3", "10.0.0.4"}));
+    }
+    void a_range_that_the_file_removes_does_not_survive_in_a_rule_from_run_time() {
+        using Rules = std::vector<std::string>;
+        ReconcileInputs inputs = unchanged_cluster_inputs();
+        inputs.previous_document->network_rules = Rules{"10.0.0.0/8", "127.0.0.1:0-65535"};
+        inputs.previous_layout->network_rules = Rules{"10.0.0.0/8:9096", "127.0.0.1"};
+
+        inputs.document.network_rules = Rules{"192.168.0.0/16", "127.0.0.1:0-65535"};
+        QCOMPARE(*local::reconcile(inputs)->layout.network_rules, (Rules{"127.0.0.1", "192.168.0.0/16"}));
+
+        inputs.document.network_rules = Rules{};
+        QCOMPARE(*local::reconcile(inputs)->layout.network_rules, Rules{});
     }
     void a_document_of_another_cluster_with_the_same_name_is_refused() {
         const QTemporaryDir dir;

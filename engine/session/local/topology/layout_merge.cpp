@@ -1,5 +1,6 @@
 #include "session/local/topology/layout_merge.h"
 
+#include "io/net/network_rules.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_plan.h"
 
@@ -52,16 +53,25 @@ base::Result<api::ClusterLayout> layout_of_values(const ValuesByKey& values) {
     return parse_document(boost::json::serialize(document));
 }
 
-/// A rule that was removed at run time does not come back because the file got another rule.
+/// The window saves "10.0.0.1:9092-9092" as "10.0.0.1:9092", so rules are compared in that spelling.
+bool has_network_rule(const std::vector<std::string>& rules, const std::string& wanted) {
+    const auto canonical = [](const std::string& text) {
+        const auto rule = net::parse_network_rule(text);
+        return rule ? net::text_of(*rule) : text;
+    };
+    return std::ranges::count(rules, canonical(wanted), canonical) > 0;
+}
+
+/// A rule that was removed at run time does not come back because the file got another rule. An edit that
+/// removes a rule also removes those that were added at run time, because they may admit the same clients.
 std::vector<std::string> merge_network_rules(std::vector<std::string> rules,
                                              const std::vector<std::string>& before,
                                              const std::vector<std::string>& after) {
-    for (const std::string& rule : before)
-        if (std::ranges::count(after, rule) == 0) std::erase(rules, rule);
+    const auto is_undeclared = [&](const std::string& rule) { return !has_network_rule(after, rule); };
+    if (std::ranges::any_of(before, is_undeclared)) std::erase_if(rules, is_undeclared);
 
     for (const std::string& rule : after)
-        if (std::ranges::count(before, rule) == 0 && std::ranges::count(rules, rule) == 0)
-            rules.push_back(rule);
+        if (!has_network_rule(before, rule) && !has_network_rule(rules, rule)) rules.push_back(rule);
     return rules;
 }
 
