@@ -53,6 +53,13 @@ class Access(ContainerCase):
         with Server(self.write()) as server:
             self.assertEqual(warnings(server), ['settings_lost'])
 
+    def test_a_start_that_fails_still_warns_of_wider_access(self):
+        with self.container(self.write('network_rules: [127.0.0.1]')):
+            pass
+
+        with self.container('--preset', 'single', '--data-dir', str(self.volume / 'holds-the-ports')):
+            self.assertRegex(self.failure(self.write()), r'Access may be wider.*: network_rules\.')
+
     def test_a_change_at_run_time_does_not_overwrite_a_pending_edit(self):
         file, layout = self.volume / 'shop.riparium', {'name': 'shop', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}]}
         file.write_text(json.dumps(layout))

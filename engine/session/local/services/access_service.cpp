@@ -47,6 +47,17 @@ base::Result<> AccessService::prepare() {
     const auto& previous = cluster_.topology_store.previous_run().layout;
     widened_at_start_ = previous ? widened_keys(*previous, cluster_.layout) : std::vector<std::string>();
     update_row();
+
+    // The start saves the new settings before it is ready. If it then fails, the next one sees no change.
+    for (const api::AccessWarning& warning : api::access_of(cluster_.row).warnings) {
+        const bool is_about_previous_run = warning.kind == api::AccessWarningKind::widened ||
+                                           warning.kind == api::AccessWarningKind::settings_lost;
+        if (!is_about_previous_run) continue;
+
+        const std::string line = api::access_warning_text(warning);
+        logged_.insert(line);
+        base::log::warn("security", "{}: {}", cluster_.row.name, line);
+    }
     return {};
 }
 
