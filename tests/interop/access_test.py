@@ -60,6 +60,18 @@ class Access(ContainerCase):
         with self.container('--preset', 'single', '--data-dir', str(self.volume / 'holds-the-ports')):
             self.assertRegex(self.failure(self.write()), r'Access may be wider.*: network_rules\.')
 
+    def test_a_start_warns_while_a_restriction_of_the_file_is_overridden(self):
+        file = self.write('listeners: {tls: true, client_certificates: required}\nnetwork_rules: [127.0.0.1]')
+        with self.container(file, KAFKA_ADVERTISED_LISTENERS='PLAINTEXT://localhost:9092') as server:
+            self.assertRegex(server.stderr(), r'wider than the cluster file.*: listeners.plaintext\.')
+
+        with Server(file) as server:
+            self.assertNotIn('wider than the cluster file', server.stderr())
+            server.ctl('firewall', 'clear')
+
+        with Server(file) as server:
+            self.assertRegex(server.stderr(), r'wider than the cluster file.*: network_rules\.')
+
     def test_a_change_at_run_time_does_not_overwrite_a_pending_edit(self):
         file, layout = self.volume / 'shop.riparium', {'name': 'shop', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}]}
         file.write_text(json.dumps(layout))

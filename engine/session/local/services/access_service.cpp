@@ -5,9 +5,12 @@
 #include "base/log.h"
 #include "io/net/tls/tls.h"
 #include "kafka/node/refusals.h"
+#include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
 
 #include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace local {
 namespace {
@@ -39,10 +42,34 @@ bool advertises_foreign_address(const node::Listener& listener, std::int32_t bro
     });
 }
 
+/// Options, variables and earlier changes at run time override the file, whose reader would trust it.
+void warn_of_overridden_restrictions(const ClusterContext& cluster) {
+    if (cluster.options.document.empty()) return;
+    const auto text = read_document_text(cluster.options.document);
+    auto declared = text ? parse_document(*text) : text.error();
+    if (!declared) return; // It does not exist yet. An invalid file has already failed the start.
+    if (cluster.options.adapt_defaults && declared->listeners.authenticates())
+        cluster.options.adapt_defaults(*declared);
+
+    std::set<std::string> restricted = named_keys(*text);
+    restricted.insert("listeners.plaintext"); // In a container, authentication closes it without that key.
+
+    std::vector<std::string> keys = widened_keys(*declared, cluster.layout);
+    std::erase_if(keys, [&](const std::string& key) { return !restricted.contains(key); });
+    if (keys.empty()) return;
+
+    base::log::warn("security",
+                    "{}: Access may be wider than the cluster file declares, because an option, a variable "
+                    "or an earlier change overrides these settings: {}. If that is not intended, remove the "
+                    "option or variable, and restore them while the cluster runs.",
+                    cluster.row.name, fmt::to_string(fmt::join(keys, ", ")));
+}
+
 } // namespace
 
 base::Result<> AccessService::prepare() {
     logged_.clear();
+    warn_of_overridden_restrictions(cluster_);
 
     const auto& previous = cluster_.topology_store.previous_run().layout;
     widened_at_start_ = previous ? widened_keys(*previous, cluster_.layout) : std::vector<std::string>();
