@@ -196,6 +196,9 @@ void revoke_certificate(Call& call, const aws::acm_pca::RevokeCertificate& in) {
         if (plain_serial(arn.substr(arn.rfind('/') + 1)) != plain_serial(in.certificate_serial)) continue;
         if (!authority.revoked.insert(arn).second)
             throw_api_error("RequestAlreadyProcessedException", "The certificate is already revoked.");
+
+        call.add_note("As on MSK, brokers still accept a revoked certificate. Deny its principal with an "
+                      "ACL, or remove its CA from the cluster with UpdateSecurity.");
         return;
     }
     throw_api_error("ResourceNotFoundException", "Could not find the certificate.");
