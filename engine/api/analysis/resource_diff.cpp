@@ -105,6 +105,26 @@ std::vector<FieldChange> changed_fields(const ResourceFields& before, const Reso
     return changes;
 }
 
+/// Whether the user saw everything that the destructive `step` does. A concurrent apply of the same document
+/// may have done a part of `seen`.
+bool is_covered_by(const ResourceChange& step, const ResourceChange& seen) {
+    if (deletes_something(step)) return step == seen;
+    if (step.type != seen.type) return false;
+
+    // The config of a new resource is harmless, unlike that of an existing one. A seed and the versions of a
+    // schema only continue what the other apply began.
+    const auto only_adds = [&](const FieldChange& change) {
+        if (step.type == ResourceType::schema) return change.field.starts_with("version.");
+        return step.type == ResourceType::topic && change.field == "seed";
+    };
+    const bool continues = !step.fields.empty() && std::ranges::all_of(step.fields, only_adds);
+    if (!can_destroy(seen) && !continues) return false;
+
+    return std::ranges::all_of(step.fields, [&](const FieldChange& change) {
+        return std::ranges::count(seen.fields, change.field, &FieldChange::field) > 0;
+    });
+}
+
 void append_differences(ResourceType type, const ResourceTable& before, const ResourceTable& after,
                         DiffMode mode, std::vector<ResourceChange>& changes) {
     for (const auto& [name, fields] : after) {
@@ -269,14 +289,10 @@ bool can_destroy(const ResourceChange& change) {
 base::Result<> check_confirmed(const std::vector<ResourceChange>& plan,
                                const std::vector<ResourceChange>& confirmed) {
     std::multimap<std::string_view, const ResourceChange*> by_name;
-    for (const ResourceChange& step : confirmed)
-        if (can_destroy(step)) by_name.emplace(step.name, &step);
+    for (const ResourceChange& step : confirmed) by_name.emplace(step.name, &step);
 
     for (const ResourceChange& step : plan) {
-        // A concurrent apply of the same document may have done a part of an update.
-        const auto covers_step = [&](const auto& entry) {
-            return deletes_something(step) ? *entry.second == step : entry.second->type == step.type;
-        };
+        const auto covers_step = [&](const auto& entry) { return is_covered_by(step, *entry.second); };
         const auto [first, last] = by_name.equal_range(step.name);
         if (!can_destroy(step) || std::any_of(first, last, covers_step)) continue;
 

@@ -224,18 +224,13 @@ std::vector<api::ResourceChange> SchemaReconciler::changes() const {
 }
 
 base::Result<> SchemaReconciler::check_applicable() const {
-    for (const api::ResourceChange& step : changes()) {
+    const std::vector<api::ResourceChange> steps = changes();
+    for (const api::ResourceChange& step : steps)
         if (step.action == StepAction::impossible)
             return base::Error(base::ErrorCategory::invalid_argument, step.note);
-        if (step.action == StepAction::remove && command_.confirmed &&
-            std::ranges::count(*command_.confirmed, step) == 0)
-            return base::Error(
-                base::ErrorCategory::invalid_argument,
-                located(
-                    step.name,
-                    "It was added after the plan was made, and would now be pruned. Review the new plan."));
-    }
-    return {};
+
+    if (!command_.confirmed) return {};
+    return api::check_confirmed(steps, *command_.confirmed);
 }
 
 base::Result<> SchemaReconciler::apply_level(const std::string& name) {
