@@ -164,7 +164,7 @@ class WithCluster(ContextTest):
         self.add('--read-write --production')
         file = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'topics.yaml')
         file.write_text('topics:\n  - name: kept\n    config: {retention.ms: 5000}\n')
-        for line in (f'apply -f {file}', 'config set topic kept segment.ms=900000'):
+        for line in (f'apply -f {file}', 'config set topic kept index.interval.bytes=8192'):
             self.ctl(f'{line} --context remote')
         file.write_text(file.read_text().replace('5000', '1'))
         for line, name in ((f'apply -f {file} -y', 'kept'), ('config set topic kept retention.bytes=1', 'kept'),
@@ -187,7 +187,7 @@ class WithCluster(ContextTest):
                 ('reassign live 0 1', '1 partition', 'live'),
                 ('consume live -g skipped -n 1', '1 group', 'skipped'),
                 ('config set topic live unclean.leader.election.enable=true min.insync.replicas=1', '2 configs', 'live'),
-                ('topic alter live -c segment.ms=900000 --partitions 4', '4 partitions', 'live'),
+                ('topic alter live -c index.interval.bytes=8192 --partitions 4', '4 partitions', 'live'),
                 ('topic rm live seen', '2 topics', 'live --confirm seen'),
                 ('acl deny --principal * --operation all --topic *', '1 ACL', "'User:*'"),
                 ('quota set --user alice producer_byte_rate=1', '1 quota', 'alice'),

@@ -8,11 +8,11 @@
 
 namespace api {
 
-/// Whether the key only decides how a topic's records are laid out on disk. Every other key, also an unknown
-/// one, is assumed to be able to delete records or to make clients fail.
+/// Whether no value of the key deletes records or makes clients fail. Few qualify: a short segment.ms starts
+/// retention and compaction and can exhaust a broker's files, and older consumers cannot fetch zstd
+/// (KIP-110).
 constexpr bool is_safe_topic_config(std::string_view key) {
-    return key == "segment.ms" || key == "segment.jitter.ms" || key == "index.interval.bytes" ||
-           key == "file.delete.delay.ms" || key == "preallocate" || key == "compression.type";
+    return key == "index.interval.bytes" || key == "file.delete.delay.ms";
 }
 
 /// Whether the change lets retention delete the records in which a schema registry stores its schemas.
