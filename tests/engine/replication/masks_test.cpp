@@ -261,6 +261,13 @@ private Q_SLOTS:
         QVERIFY(!MaskFixture({"@key"}).mask(double_quoted("{'url':'/users/16909060'}"), "\1\2\3\4"));
     }
 
+    void a_masked_map_loses_the_keys_that_are_data() {
+        MaskFixture f({"contacts"});
+        QVERIFY(f.mask(double_quoted("{'contacts':{'ann@shop.vn':{'first name':'x'},'+84 912 345 678':1}}")));
+        QVERIFY(!has_text(f.value, "shop.vn") && !has_text(f.value, "912 345"));
+        QVERIFY(has_text(f.value, "first name"));
+    }
+
     void a_refusal_does_not_quote_the_masked_value() {
         const std::string value =
             double_quoted("{'logins':{'ann.lee':{'7':'x'}},'ann.lee':{'user':'ann.lee'}}");

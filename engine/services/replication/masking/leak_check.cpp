@@ -93,7 +93,7 @@ std::optional<Leak> LeakCheck::find() const {
 
         const bool is_name = entry.kind == Kind::name;
         const char* next_step = entry.location.is_key() ? "Also mask @key" : "Mask both";
-        if (is_name) next_step = "Masks do not replace names; see \"Mask fields\" in the guide";
+        if (is_name) next_step = "See \"Repeated values\" in the guide";
         const std::string holder = location_text(entry.location, search);
         const std::string source = location_text(value->location, search);
         return Leak{entry.location.is_key(),

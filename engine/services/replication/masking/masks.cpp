@@ -198,6 +198,13 @@ std::string undecodable_reason(const FieldLocation& part, std::string_view probl
                        part.field.empty() ? "" : ".", part.field);
 }
 
+/// Whether a name is an address, a phone number or an ID, and not merely unusual, like "first name".
+bool is_data_as_name(std::string_view name) {
+    constexpr std::ptrdiff_t min_digits = 7;
+    const auto digits = std::ranges::count_if(name, [](char c) { return c >= '0' && c <= '9'; });
+    return name.find('@', 1) != name.npos || digits >= min_digits;
+}
+
 std::string indistinct_key_reason() {
     return "a masked field of its key has no pseudonym that is both distinct and valid";
 }
@@ -234,7 +241,9 @@ RecordMasker::Replacement RecordMasker::mask_name(const Scope& parent, const Sco
     if (selector_.mentions(name)) return std::nullopt;
 
     const bool keeps_only_named = selector_.default_treatment() == Treatment::not_kept;
-    if (keeps_only_named && is_replaced(field.treatment) && !is_identifier(name)) {
+    const bool is_not_kept = keeps_only_named && is_replaced(field.treatment);
+    const bool is_masked_data = parent.treatment == Treatment::masked && is_data_as_name(name);
+    if ((is_not_kept || is_masked_data) && !is_identifier(name)) {
         current_.leaks.add_replaced(parent, std::string(name));
         return pseudonyms_.of_text(name);
     }
