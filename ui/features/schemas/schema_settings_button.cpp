@@ -1,6 +1,7 @@
 #include "ui/features/schemas/schema_settings_button.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -98,10 +99,19 @@ void SchemaSettingsButton::edit() {
     dialog->form().setFieldVisible(mode, !usesGlue(cluster_));
     dialog->form().onChange([=] { dialog->form().setFieldVisible(force, mode->text() == "IMPORT"); });
     dialog->openWithAction(cluster_, tr("Save"), [=, this, subject = subject_] {
-        dialog->beginWork();
         const api::SchemaSettings after{serde::parse_name<serde::CompatibilityLevel>(level->text()),
                                         serde::parse_name<serde::RegistryMode>(mode->text())};
-        save(dialog, settingsCommands(subject, before, after, force->isChecked()));
+        auto commands = settingsCommands(subject, before, after, force->isChecked());
+        if (commands.empty()) return dialog->finish();
+
+        api::Impact impact = commands.front().impact();
+        impact.count = commands.size();
+        confirmJob(cluster_, dialog, impact, [this, dialog, commands]() mutable {
+            if (cluster_.bridge().isConfirmed())
+                for (api::Command& command : commands) command.confirm();
+            dialog->beginWork();
+            save(dialog, commands);
+        });
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/commands/security_commands.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/security/acl_intents.h"
 #include "ui/features/security/acl_preview.h"
@@ -100,6 +101,15 @@ void UserDialog::save() {
     command.mechanism = static_cast<api::ScramMechanism>(mechanism_->number());
     const api::AddAcls acls{access_ ? access_->acls() : std::vector<api::Acl>()};
     if (acls.acls.empty()) return run(cluster_, std::move(command));
+
+    // The user is new, so only the ACLs can lock anyone out.
+    const api::Impact impact = api::destructive(api::Risk::add_acls, acls.acls.size(), {command.name});
+    confirmJob(cluster_, this, impact, [=, this] { saveWithAcls(command, acls); });
+}
+
+void UserDialog::saveWithAcls(api::Command command, api::Command acls) {
+    if (cluster_.bridge().isConfirmed()) acls.confirm();
+
     const auto onAclsAdded = [done = beginWork()](const api::ResponseBody& response) {
         const auto* failed = response.get_if<api::Failed>();
         done(failed ? tr("The user was added, but not its ACLs: %1").arg(failureMessage(*failed))

@@ -22,6 +22,7 @@ private:
     void addPassword();
     void addTopicAccess();
     void save();
+    void saveWithAcls(api::Command command, api::Command acls);
 
     ClusterContext& cluster_;
     QString user_;
