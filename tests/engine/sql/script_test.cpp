@@ -1,5 +1,6 @@
 #ifndef Q_MOC_RUN
 #include "api/analysis/resource_diff.h"
+#include "features/sql/api/sql_commands.h"
 #include "features/sql/api/sql_completion.h"
 #include "features/sql/api/sql_settings.h"
 #include "features/sql/client/script_plan.h"
@@ -233,5 +234,4 @@ private slots:
 };
 
 RIPARIUM_TEST(SqlScriptTest)
-#include "features/sql/api/sql_commands.h"
 #include "script_test.moc"

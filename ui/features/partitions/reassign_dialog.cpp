@@ -3,6 +3,7 @@
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/replica_chips.h"
 #include "ui/features/partitions/partition_delegates.h"
@@ -222,6 +223,13 @@ void ReassignDialog::start() {
     const auto throttle = static_cast<std::int64_t>(std::llround(throttle_->value() * 1e6));
     api::Command command = removesBroker() ? api::Command(api::RemoveBroker{broker_->number(), throttle})
                                            : api::Command(plan_.command(throttle));
+    confirmJob(cluster_, this, command.impact(), [this, command, plan = plan_] {
+        plan_ = plan; // The rows may have changed it while the question was open.
+        execute(command);
+    });
+}
+
+void ReassignDialog::execute(api::Command command) {
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         hasResponse_ = true;
         if (const auto* failed = response.get_if<api::Failed>()) {

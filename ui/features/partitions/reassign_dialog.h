@@ -50,6 +50,7 @@ private:
     void refresh();
     void refreshProgress();
     void start();
+    void execute(api::Command command);
     void cancelMoves();
     api::ReassignPlan makePlan() const;
     Goal goal() const { return static_cast<Goal>(goal_->number()); }

@@ -85,7 +85,12 @@ int StatementRunner::run_file(const std::string& path) {
 
 int StatementRunner::run_script(std::string_view text, const std::string& origin) {
     forget_typed_names();
-    const api::ExecuteSql script{std::string(text), properties_, variables_};
+    api::ExecuteSql script{{}, properties_, variables_};
+    for (const api::SqlStatement& statement : api::split_sql(text)) {
+        // The file of RUN SCRIPT is confirmed when it is read.
+        const bool runs_file = api::sql_tokens_without_comments(statement.text)[0].is("RUN");
+        if (!runs_file) script.statement += statement.text + '\n';
+    }
     if (!confirm_in_production(call_, {script.impact()})) return exit_failed;
 
     for (const api::SqlStatement& statement : api::split_sql(text)) {
