@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -26,6 +27,7 @@ final class SinkConsumerProxy implements InvocationHandler {
     private final Consumer<?, ?> consumer;
     private final TopicIdTracker topicIds;
     private final Map<String, String> deliveredIds = new HashMap<>();
+    private final LeaderEpochs epochs = new LeaderEpochs();
 
     private SinkConsumerProxy(Object task, Consumer<?, ?> consumer) {
         this.task = task;
@@ -55,7 +57,7 @@ final class SinkConsumerProxy implements InvocationHandler {
         }
         try {
             Object result = method.invoke(consumer, arguments);
-            return result instanceof ConsumerRecords<?, ?> records ? rememberTopicIds(rewindRecreatedTopics(records)) : result;
+            return result instanceof ConsumerRecords<?, ?> records ? rememberOrigins(rewindRecreatedTopics(records)) : result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
@@ -63,17 +65,25 @@ final class SinkConsumerProxy implements InvocationHandler {
 
     /** A commit that arrives after the deletion of its topic would make the task skip the first records of the next one. */
     private void ignoreOutdatedCommit(TopicPartition partition) {
+        epochs.forget(Set.of(partition));
         OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
         if (committed != null && !topicIds.resumeFrom(partition.topic(), committed.metadata())) {
             LoggerFactory.getLogger(getClass())
                     .warn("The committed offset of {} is for a deleted topic. It is read from its beginning.", partition);
             consumer.seekToBeginning(Set.of(partition));
+        } else if (committed != null) {
+            committed.leaderEpoch().ifPresent(epoch -> epochs.reach(partition, committed.offset(), epoch));
         }
     }
 
     /** Connect pauses the consumer while it retries a batch, so a topic's ID never changes under records that are still pending. */
-    private ConsumerRecords<?, ?> rememberTopicIds(ConsumerRecords<?, ?> records) {
-        records.partitions().forEach(partition -> deliveredIds.put(partition.topic(), topicIds.id(partition.topic())));
+    private ConsumerRecords<?, ?> rememberOrigins(ConsumerRecords<?, ?> records) {
+        for (TopicPartition partition : records.partitions()) {
+            deliveredIds.put(partition.topic(), topicIds.id(partition.topic()));
+            for (ConsumerRecord<?, ?> record : records.records(partition)) {
+                record.leaderEpoch().ifPresent(epoch -> epochs.reach(partition, record.offset() + 1, epoch));
+            }
+        }
         return records;
     }
 
@@ -84,7 +94,8 @@ final class SinkConsumerProxy implements InvocationHandler {
             if (key instanceof TopicPartition partition && value instanceof OffsetAndMetadata offset
                     && !topicIds.isDeleted(partition.topic())) {
                 String metadata = offset.metadata().isEmpty() ? topicIds.commitMetadata(partition.topic()) : offset.metadata();
-                valid.put(partition, new OffsetAndMetadata(offset.offset(), offset.leaderEpoch(), metadata));
+                Optional<Integer> epoch = offset.leaderEpoch().or(() -> epochs.at(partition, offset.offset()));
+                valid.put(partition, new OffsetAndMetadata(offset.offset(), epoch, metadata));
             }
         });
         return valid;
@@ -101,6 +112,7 @@ final class SinkConsumerProxy implements InvocationHandler {
         Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
         consumer.assignment().stream().filter(partition -> recreated.contains(partition.topic()))
                 .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+        epochs.forget(beginnings.keySet());
         WorkerInternals.rewindSink(task, beginnings.keySet());
         // This replaces an old offset that was committed before the consumer learned of the deletion.
         consumer.commitAsync(beginnings, null);

@@ -131,7 +131,7 @@ final class OffsetBackup {
         ObjectNode backup = Json.object();
         offsets.forEach((partition, offset) -> backup.withObjectProperty(partition.topic()).withArrayProperty("offsets")
                 .addObject().put("partition", partition.partition()).put("offset", offset.offset())
-                .put("metadata", offset.metadata()));
+                .put("leaderEpoch", offset.leaderEpoch().orElse(-1)).put("metadata", offset.metadata()));
         describeTopics(backup).forEach((name, input) -> backup.withObjectProperty(name).put("id", input.topicId().toString()));
         sourceIds.forEach((name, id) -> backup.withObjectProperty(name).put("id", id.toString()));
         return Utils.utf8(backup.toString());
@@ -143,8 +143,9 @@ final class OffsetBackup {
         describeTopics(backup).forEach((name, input) -> {
             if (input.topicId().toString().equals(backup.get(name).path("id").asText())) {
                 for (JsonNode entry : backup.get(name).path("offsets")) {
+                    Optional<Integer> epoch = Optional.of(entry.path("leaderEpoch").asInt(-1)).filter(value -> value >= 0);
                     offsets.put(new TopicPartition(name, entry.path("partition").asInt()),
-                            new OffsetAndMetadata(entry.path("offset").asLong(), entry.path("metadata").asText()));
+                            new OffsetAndMetadata(entry.path("offset").asLong(), epoch, entry.path("metadata").asText()));
                 }
             }
         });
