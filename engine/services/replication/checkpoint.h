@@ -17,7 +17,7 @@ inline constexpr std::int64_t max_offset = std::int64_t{1} << 61;
 /// When the target's log ends at `target`, the copy continues at the source offset `source`.
 struct Position {
     std::int64_t source = 0, target = 0;
-    std::int32_t leader_epoch = -1; ///< The epoch of the source record before `source`; -1 if unknown.
+    std::int32_t leader_epoch = -1; ///< In which `source` is valid (KIP-320); -1 if unknown.
     std::uint32_t batch_crc = 0;    ///< Of the batch that ends here; 0 if unknown.
     bool operator==(const Position&) const = default;
 };

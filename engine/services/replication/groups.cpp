@@ -9,6 +9,31 @@
 #include <fmt/format.h>
 
 namespace replication {
+namespace {
+
+/// A consumer of the source would go back to where its log was truncated (KIP-320). On the target, it could
+/// not detect that.
+void rewind_truncated_commits(CopyState& state, const std::string& group,
+                              std::vector<client::GroupOffset>& commits) {
+    std::vector<PartitionRef> partitions;
+    std::vector<std::int32_t> epochs;
+    for (const client::GroupOffset& commit : commits) {
+        partitions.push_back(state.source.locate(commit.topic, static_cast<std::size_t>(commit.partition)));
+        const bool is_over = commit.leader_epoch < partitions.back().leader_epoch;
+        epochs.push_back(is_over ? commit.leader_epoch : -1);
+    }
+
+    const std::vector<std::int64_t> ends = state.source.epoch_ends(partitions, epochs);
+    for (std::size_t i = 0; i < commits.size(); ++i) {
+        if (ends[i] < 0 || ends[i] >= commits[i].offset) continue;
+        state.warn(fmt::format("Partition {} was truncated below the committed offset of group {}. The group "
+                               "continues with the first record after the truncation.",
+                               partitions[i].name(), group));
+        commits[i].offset = ends[i];
+    }
+}
+
+} // namespace
 
 std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() {
     std::map<std::string, GroupOffsets> found;
@@ -35,12 +60,19 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
         if (!offsets && offsets.error().code == kafka::ErrorCode::group_id_not_found) continue;
         if (!offsets)
             throw_error(offsets.error(), fmt::format("read the offsets of group {} on the source", group.id));
+
+        std::vector<client::GroupOffset> copied;
         for (const client::GroupOffset& at : *offsets) {
             const auto topic = state_.topics.find(at.topic);
             const auto partition = static_cast<std::size_t>(at.partition);
             if (topic != state_.topics.end() && partition < topic->second.partitions.size())
-                found[group.id][{at.topic, partition}] = std::min(at.offset, max_offset);
+                copied.push_back(at);
         }
+
+        rewind_truncated_commits(state_, group.id, copied);
+        for (const client::GroupOffset& at : copied)
+            found[group.id][{at.topic, static_cast<std::size_t>(at.partition)}] =
+                std::min(at.offset, max_offset);
     }
     return found;
 }

@@ -100,7 +100,7 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
         fresh.masks_fingerprint = state.masks_fingerprint;
         fresh.source_id = sources[i].topic_id;
         fresh.target_id = targets[i].topic_id;
-        fresh.start = fresh.positions[0] = {source_starts[i], ends[i], -1};
+        fresh.start = fresh.positions[0] = {source_starts[i], ends[i], sources[i].leader_epoch};
         searches.try_emplace(targets[i].name(), std::move(fresh), starts[i]);
     }
     const auto observe = [&](const std::string& partition, Checkpoint saved) {
@@ -165,11 +165,15 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
                             "offset {}, so the target has records that the source has lost. {}",
                             sources[i].name(), valid_end, position.source, start_over),
                 false};
+
+        // start_at_newest() may still move the start, into the records of the current epoch.
+        copy.checkpoint.start.leader_epoch = sources[i].leader_epoch;
+
         if (position.source < starts[i]) {
             state.warn(
                 fmt::format("Offsets {} to {} of {} were deleted on the source before they were copied.",
                             position.source, starts[i] - 1, sources[i].name()));
-            position = {starts[i], position.target, -1, position.batch_crc};
+            position = {starts[i], position.target, sources[i].leader_epoch, position.batch_crc};
             copy.contested_end = max_offset; // An earlier run may have read those records.
         }
         // Only a run's first attempt checks this, because a new leader may have an earlier log start.
