@@ -1593,6 +1593,30 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
 <context>
     <name>ui::AlarmDialog</name>
     <message>
+        <source>Treat as missing</source>
+        <translation>Coi là thiếu dữ liệu</translation>
+    </message>
+    <message>
+        <source>Ignore (keep the state)</source>
+        <translation>Bỏ qua (giữ nguyên trạng thái)</translation>
+    </message>
+    <message>
+        <source>Treat as breaching</source>
+        <translation>Coi là vi phạm ngưỡng</translation>
+    </message>
+    <message>
+        <source>Treat as not breaching</source>
+        <translation>Coi là không vi phạm ngưỡng</translation>
+    </message>
+    <message>
+        <source>Missing data</source>
+        <translation>Dữ liệu bị thiếu</translation>
+    </message>
+    <message>
+        <source>How a period without data counts (TreatMissingData)</source>
+        <translation>Cách tính một chu kỳ không có dữ liệu (TreatMissingData)</translation>
+    </message>
+    <message>
         <source>Add an alarm</source>
         <translation>Thêm cảnh báo</translation>
     </message>
@@ -11139,6 +11163,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 </context>
 <context>
     <name>ui::MetricText</name>
+    <message>
+        <source>Alarm %1: %2 has no data</source>
+        <translation>Cảnh báo %1: %2 không có dữ liệu</translation>
+    </message>
+    <message>
+        <source>Alarm %1 is OK: %2 has no data</source>
+        <translation>Cảnh báo %1 đã OK: %2 không có dữ liệu</translation>
+    </message>
     <message>
         <source>response dropped</source>
         <translation>phản hồi bị bỏ</translation>

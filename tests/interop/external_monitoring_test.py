@@ -9,8 +9,8 @@ import tempfile
 import unittest
 
 from raw_client import ctl_output
-from server import CTL, die_with_parent, serve, ripariumctl
-from waiting import until
+from server import CTL, Server, die_with_parent, serve, ripariumctl
+from waiting import until, until_equal
 
 RATE = 200
 
@@ -78,6 +78,29 @@ class ExternalMonitoring(unittest.TestCase):
         owner.kill()
         add_alarm('second')
         self.assertEqual(calls.read_text().splitlines(), [f'first {owner.pid}', f'second {other.pid}'])
+
+    def test_an_outage_fires_an_alarm_and_ends_none_on_a_local_and_an_external_cluster(self):
+        server = self.enterContext(Server('--preset', 'single'))
+        self.ctl('context', 'add', 'outage', '-b', server.bootstrap)
+        targets = ('--context', 'outage'), ('-d', server.ready['data_dir'])
+        conditions = {'firing': ('--at-least', '0'), 'quiet': ('--below', '0'), 'strict': ('--below', '0', '--treat-missing-data', 'breaching')}
+        for target in targets:
+            for name, condition in conditions.items():
+                self.ctl('alarm', 'add', name, *target, '--metric', 'LeaderCount', '--period', '1s', *condition)
+        self.start(self.addCleanup, 'metrics', *targets[0], 'ActiveBrokerCount', '--follow')
+
+        def states(target):
+            found = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *target)}
+            return [found[name] for name in ('cluster-unreachable', *conditions)]
+
+        def await_states(*expected):
+            until_equal(lambda: [states(target) for target in targets], [list(expected)] * 2)
+
+        await_states('OK', 'ALARM', 'OK', 'OK')
+        server.ctl('broker', 'kill', '1')
+        await_states('ALARM', 'ALARM', 'INSUFFICIENT_DATA', 'ALARM')
+        server.ctl('broker', 'start', '1')
+        await_states('OK', 'ALARM', 'OK', 'OK')
 
 
 if __name__ == '__main__':

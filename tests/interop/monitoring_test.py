@@ -257,7 +257,7 @@ class Restart(unittest.TestCase):
                 until(lambda: total(folder, 'MessagesInPerSec') == 3, 'three records')
             with Server('--data-dir', folder):
                 self.assertEqual(total(folder, 'MessagesInPerSec'), 3)
-                self.assertEqual(len(json_lines(folder, 'alarm')), 7)
+                self.assertEqual(len(json_lines(folder, 'alarm')), 8)
                 self.assertIn('topic=kept', ctl_output(folder, 'logs'))
             self.assertEqual(total(folder, 'MessagesInPerSec'), 3)  # This also works while the cluster is stopped.
             settings = pathlib.Path(folder, 'watch.json')

@@ -265,7 +265,7 @@ private slots:
         QCOMPARE(f.select("alarms", 0).key(), u"under-min-isr"_s);
         QCOMPARE(notifications.value(0).value(1).toString(), u"Alarm lag: SumOffsetLag (billing) is 12"_s);
         f.press("removeAlarm");
-        QCOMPARE(f.find<ui::TableCard>("alarms")->table().csv().count('\n'), 8);
+        QCOMPARE(f.find<ui::TableCard>("alarms")->table().csv().count('\n'), 9);
         f.find<ui::TableCard>("alarms")
             ->parent()
             ->findChild<ui::Banner*>()

@@ -223,8 +223,39 @@ private slots:
         QVERIFY(evaluator.status().state == api::AlarmState::ok);
         QVERIFY(second(99, 70));
         QCOMPARE(evaluator.status().series.broker, 2);
-        QVERIFY(!evaluator.take({}, 2) && !evaluator.take({}, 3) && evaluator.take({}, 4));
+        const std::vector<api::Point> up{{{"ActiveBrokerCount"}, 1}};
+        QVERIFY(!evaluator.take(up, 2) && !evaluator.take(up, 3) && evaluator.take(up, 4));
         QVERIFY(evaluator.status().state == api::AlarmState::insufficient_data);
+    }
+
+    void missing_data_is_treated_as_configured_and_an_outage_ends_no_alarm() {
+        // Each second is good (0), breaching (X), without data (-) or an outage (!).
+        const auto states = [](api::MissingData treatment, const std::string& seconds) {
+            metrics::AlarmEvaluator evaluator({.name = "busy",
+                                               .what = {"CpuUser"},
+                                               .period_s = 1,
+                                               .periods = 2,
+                                               .treat_missing_data = treatment});
+            std::string initials;
+            for (const char second : seconds) {
+                std::vector<api::Point> points;
+                if (second != '!') points.push_back({{"ActiveBrokerCount"}, 1});
+                if (second == '0' || second == 'X')
+                    points.push_back({{"CpuUser", 1}, second == 'X' ? 1.0 : 0.0});
+                evaluator.take(points, 1);
+                initials += "IOA"[static_cast<int>(evaluator.status().state)];
+            }
+            return initials;
+        };
+
+        using enum api::MissingData;
+        QCOMPARE(states(missing, "0!!!"), "OOOI");
+        QCOMPARE(states(missing, "XX!!!!--X0"), "OAAAAAAAAO");
+        QCOMPARE(states(missing, "XX!!!" + std::string(30, '-')).back(), 'I');
+        QCOMPARE(states(ignore, "-0---XX----"), "IOOOOOAAAAA");
+        QCOMPARE(states(breaching, "0----0"), "OOOOAO");
+        QCOMPARE(states(breaching, "-X"), "IA");
+        QCOMPARE(states(not_breaching, "XX!!!"), "OAAAO");
     }
 
     void an_alarm_reports_the_latest_sample_beside_the_statistic_of_its_period() {

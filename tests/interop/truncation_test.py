@@ -1,0 +1,165 @@
+#!/usr/bin/env python3
+"""No reader skips the records that follow a truncation, and each reports what it can no longer read (decision 0148).
+
+After a truncation, more records are produced than were lost. Only the leader epoch then shows the change.
+"""
+import pathlib
+import subprocess
+import unittest
+
+import aws
+from firehose_test import Upstream
+from lambda_test import Handler, values_of
+from server import CTL, Folder, Server, die_with_parent, ripariumctl, run_cli
+from waiting import until, until_equal
+
+OLD, NEW = list('abc'), list('UVWXYZ')
+
+
+class TruncationCase(unittest.TestCase):
+    def ctl(self, *words, stdin=''):
+        return ripariumctl(*words, '-d', self.data_dir, stdin=stdin)
+
+    def create_topic(self):
+        self.ctl('topic', 'create', 'orders:1:1')
+        self.ctl('reassign', 'orders', 0, 2)
+
+    def produce(self, values):
+        self.ctl('produce', 'orders', stdin='\n'.join(values))
+
+    def lose_volume(self):
+        self.ctl('broker', 'lose-volume', 2, '--yes')
+        self.ctl('broker', 'start', 2)
+
+
+class Readers(TruncationCase):
+    def setUp(self):
+        self.data_dir = self.enterContext(Server('--preset', 'dev')).ready['data_dir']
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.create_topic()
+        self.produce(OLD)
+
+    def assert_group_reads(self, group, values, warning='^$'):
+        done = run_cli('consume', 'orders', '--group', group, '-d', self.data_dir)
+        self.assertEqual(done.stdout.split(), values)
+        self.assertRegex(done.stderr, warning)
+
+    def test_groups_continue_at_the_truncation_also_after_a_reset_or_a_copy(self):
+        self.assert_group_reads('reader', OLD)
+        self.ctl('group', 'reset', 'moved', '--topic', 'orders', '--to-latest', '--yes')
+        self.lose_volume()
+        self.produce(NEW)
+
+        with Server('--preset', 'single') as target:
+            ripariumctl('copy', '--from', self.data_dir, '--to', target.ready['data_dir'], '--topic', 'orders', '--groups')
+            self.assertEqual(target.ctl('consume', 'orders', '--group', 'reader').split(), NEW)
+        for group in 'reader', 'moved':
+            self.assert_group_reads(group, NEW, 'orders-0 was truncated below offset 3')
+
+        self.produce('123')
+        self.ctl('topic', 'delete-records', 'orders', '-p', 0, '--offset', 8, '--yes')
+        self.assert_group_reads('reader', ['3'], 'Offsets 6 to 7 of orders-0 were deleted')
+        self.assert_group_reads('new', ['3'])
+
+    def test_follow_goes_back_after_a_truncation_but_not_after_a_clean_election(self):
+        output, errors = self.folder / 'output', self.folder / 'errors'
+        with output.open('w') as stdout, errors.open('w') as stderr:
+            follower = self.enterContext(subprocess.Popen([CTL, 'consume', 'orders', '--follow', '--from-beginning', '-d', self.data_dir],
+                                                          stdout=stdout, stderr=stderr, preexec_fn=die_with_parent))
+        self.addCleanup(follower.kill)
+        for broker in '32':
+            self.ctl('reassign', 'orders', 0, broker)
+            self.produce(broker)
+            until(lambda: broker in output.read_text(), 'it reads from the new leader')
+        self.assertEqual(errors.read_text(), '')
+
+        self.lose_volume()
+        self.produce(NEW)
+        until_equal(lambda: output.read_text().split(), [*OLD, *'32', *NEW])
+        self.assertIn('truncated below offset 5', errors.read_text())
+
+
+class Pipelines(TruncationCase):
+    def setUp(self):
+        self.upstream = Upstream()
+        self.upstream.buckets['lake'] = {}
+        self.account = self.enterContext(aws.Account(self.enterContext(Folder()), '--upstream', self.upstream.url))
+        self.arn = self.account.create('shop', Provisioned=aws.provisioned(3, **aws.PLAIN))
+        self.data_dir = self.account.data_dir('shop')
+        self.create_topic()
+
+    def add_mapping(self, name, **settings):
+        """Returns its UUID, and the list that receives the delivered values."""
+        values = []
+        handler = Handler(lambda event: values.extend(values_of(event)) or (200, ''))
+        ripariumctl('function', 'add', name, '--url', handler.url, '--account', self.account.folder)
+        mapping = self.account.client('lambda').create_event_source_mapping(
+            FunctionName=name, EventSourceArn=self.arn, Topics=['orders'], StartingPosition='LATEST', MaximumBatchingWindowInSeconds=0, **settings)
+        return mapping['UUID'], values
+
+    def set_enabled(self, uuid, enabled):
+        self.account.client('lambda').update_event_source_mapping(UUID=uuid, Enabled=enabled)
+        until_equal(lambda: self.status(uuid)['state'], 'Enabled' if enabled else 'Disabled')
+
+    def add_stream(self):
+        ripariumctl('firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
+                    '--buffer-interval', '0s', '--from-beginning', '--account', self.account.folder)
+
+    def archived(self):
+        return b''.join(list(self.upstream.buckets['lake'].values())).decode().split()
+
+    def status(self, pipeline):
+        return next(each for each in self.account.call_raw('DescribePipelines')['pipelines'] if each['id'] == pipeline)
+
+    def log(self, pipeline):
+        return '\n'.join(line['text'] for line in self.status(pipeline)['log'])
+
+    def test_every_kind_of_position_goes_back_after_a_truncation_but_not_after_a_clean_election(self):
+        running, of_running = self.add_mapping('running')
+        paused, of_paused = self.add_mapping('paused')
+        reset, of_reset = self.add_mapping('reset', Enabled=False)
+        self.add_stream()
+        for count, broker in enumerate((2, 3, 2), 1):
+            self.ctl('reassign', 'orders', 0, broker)
+            self.produce(OLD[count - 1])
+            until_equal(lambda: [of_running, of_paused, self.archived()], [OLD[:count]] * 3)
+
+        self.set_enabled(paused, False)
+        unstarted, of_unstarted = self.add_mapping('unstarted', Enabled=False)
+        self.ctl('group', 'reset', self.status(reset)['group'], '--topic', 'orders', '--to-latest', '--yes')
+        self.lose_volume()
+        self.produce(NEW)
+        for uuid in paused, reset, unstarted:
+            self.set_enabled(uuid, True)
+
+        until_equal(lambda: [of_running, of_paused, self.archived(), of_reset, of_unstarted], [OLD + NEW] * 3 + [NEW] * 2)
+        for pipeline in running, paused, reset, unstarted, 'archive':
+            self.assertIn('truncated below offset 3', self.log(pipeline))
+            self.assertEqual(self.status(pipeline)['failedRecords'], 0)
+
+    def test_buffered_records_are_delivered_and_losses_are_still_reported_after_a_crash(self):
+        del self.upstream.buckets['lake']
+        self.produce(OLD)
+        self.add_stream()
+        until(lambda: 'NoSuchBucket' in self.status('archive')['problem'], 'the stream holds the records')
+        self.lose_volume()
+        self.produce(NEW)
+        self.upstream.buckets['lake'] = {}
+        until_equal(self.archived, OLD + NEW)
+
+        uuid, values = self.add_mapping('late', Enabled=False)
+        self.produce('123')
+        self.ctl('topic', 'delete-records', 'orders', '-p', 0, '--offset', 8, '--yes')
+        self.set_enabled(uuid, True)
+        until_equal(lambda: values, ['3'])
+        self.set_enabled(uuid, False)
+
+        self.account.kill()
+        self.account.start()
+        self.assertIn('truncated below offset 3', self.log('archive'))
+        self.assertIn('Offsets 6 to 7 of orders-0 were deleted', self.log(uuid))
+        self.assertEqual(self.status(uuid)['failedRecords'], 2)
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
