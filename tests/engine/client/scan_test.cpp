@@ -121,6 +121,21 @@ private slots:
         QVERIFY(later.last.finished && !later.last.failure);
     }
 
+    void the_next_page_omits_a_partition_that_ends_before_the_start_offset() {
+        ScriptedCluster scripted(1, 2);
+        scripted.append(0, {"a", "b", "c", "d"}, 2000);
+        scripted.append(1, {"short"}, 1000);
+        Browser browser(scripted);
+        ScanQuery query = from(Start::offset, 2);
+        query.limit = 1;
+        browser.read(query);
+        QCOMPARE(browser.values(), std::string("c"));
+
+        query.after = browser.last.next;
+        browser.read(query);
+        QCOMPARE(browser.values(), std::string("d"));
+    }
+
     void the_text_filter_searches_keys_and_values_and_counts_scanned_records() {
         ScriptedCluster scripted(1, 1);
         scripted.append(0, {"apple", "pear", "pineapple"}, 1000);

@@ -29,6 +29,14 @@ Awaitable<base::Result<>> check_cursors(std::shared_ptr<ClusterClient::State> cl
         if (cursor->offset < 0) cursor->offset = range.first;
         if (cursor->leader_epoch < 0) cursor->leader_epoch = range.leader_epoch;
 
+        // The user's start offset may be beyond the end of a short partition, which is no truncation.
+        const bool is_at_start =
+            query.start == ScanQuery::Start::offset && cursor->offset == query.start_value;
+        if (is_at_start && cursor->offset >= range.first) {
+            cursor->leader_epoch = range.leader_epoch;
+            continue;
+        }
+
         const bool is_in_range = cursor->offset >= range.first && cursor->offset <= range.end;
         if (!is_in_range || cursor->leader_epoch != range.leader_epoch)
             doubtful.push_back({cursor->partition, cursor->offset, cursor->leader_epoch});
