@@ -32,6 +32,8 @@ bool ScriptedSession::run_resources(api::RequestId request_id, const api::Comman
     if (!command.is_one_of(api::ResourceCommands())) return false;
     api::ResourcesResponse dump;
     dump.azs = layout_.azs;
+    if (!connector_read_failure.empty())
+        dump.gaps.push_back({api::DumpGap::Part::jobs, connector_read_failure});
     dump.resources.topics.emplace();
     for (const auto& [name, row] : topics_)
         dump.resources.topics->push_back(

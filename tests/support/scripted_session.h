@@ -97,6 +97,8 @@ public:
 
     /// If set, DumpResources has this warning instead of the ACLs.
     std::string acl_read_failure;
+    /// If set, DumpResources has this gap instead of the connectors.
+    std::string connector_read_failure;
 
     /// Every command, as submitted.
     const std::vector<api::Command>& commands() const { return commands_; }

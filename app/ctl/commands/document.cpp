@@ -183,7 +183,7 @@ base::Result<> accept_dump(const Invocation& call, api::ResourcesResponse& dump)
                            complete.error().detail +
                                " To continue without these parts, pass --allow-incomplete.");
 
-    for (const api::DumpGap& gap : dump.gaps) dump.warnings.push_back(gap.message);
+    api::accept_gaps(dump);
     return {};
 }
 

@@ -28,4 +28,9 @@ base::Result<> check_complete(const ResourcesResponse& dump, DumpUse use) {
                                                              "Try again when it has recovered.");
 }
 
+void accept_gaps(ResourcesResponse& dump) {
+    for (DumpGap& gap : dump.gaps) dump.warnings.push_back(std::move(gap.message));
+    dump.gaps.clear();
+}
+
 } // namespace api

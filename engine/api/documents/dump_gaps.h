@@ -17,4 +17,7 @@ enum class DumpUse { document, clone };
 /// Fails with `unavailable` if the dump has a gap that matters for this use.
 base::Result<> check_complete(const ResourcesResponse& dump, DumpUse use);
 
+/// Turns the gaps into warnings.
+void accept_gaps(ResourcesResponse& dump);
+
 } // namespace api

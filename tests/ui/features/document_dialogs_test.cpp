@@ -211,6 +211,24 @@ private slots:
         f.dialog->findChild<QButtonGroup*>()->button(static_cast<int>(api::ResourceType::user))->click();
         QCOMPARE(f.placeholder(), u"No differences match the filter"_s);
     }
+    void an_export_continues_without_unread_parts_only_on_request() {
+        rig::MigrationFixture f;
+        f.lab.connector_read_failure = "Java is not installed.";
+        f.run("document.export");
+        QVERIFY(!f.part("saveDocument")->isEnabled());
+
+        f.dialog->findChild<ui::Banner*>()->findChild<QPushButton*>()->click();
+        QVERIFY(f.part("saveDocument")->isEnabled());
+        QVERIFY(f.notes().contains(u"Java is not installed."_s));
+    }
+    void compare_lists_unread_connectors_as_not_compared() {
+        rig::MigrationFixture f;
+        f.openStaging();
+        f.session().connector_read_failure = "Java is not installed.";
+        f.run("migration.compare");
+        QVERIFY(changeRows(f).contains(u"Different orders"_s));
+        QVERIFY(f.notes().contains(u"Java is not installed."_s));
+    }
     void compare_reads_a_saved_context_and_a_document() {
         rig::MigrationFixture f;
         f.saveContext("live", true);

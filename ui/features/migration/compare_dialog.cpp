@@ -123,9 +123,14 @@ void CompareDialog::read(Side& side) {
     SessionBridge* bridge = side.picker->bridge();
     if (!bridge || !side.picker->problem().isEmpty()) return;
     side.requested = true;
-    const auto onResponse = [this, &side, name, sequence = side.sequence](const api::ResponseBody& response) {
+    const auto onResponse = [this, &side, name, sequence = side.sequence](api::ResponseBody response) {
         if (sequence != side.sequence) return;
-        const auto* dump = response.get_if<api::ResourcesResponse>();
+
+        // Unread jobs are whole sections, which the dialog lists as not compared.
+        auto* dump = response.get_if<api::ResourcesResponse>();
+        const auto isOfJobs = [](const api::DumpGap& gap) { return gap.part == api::DumpGap::Part::jobs; };
+        if (dump && std::ranges::all_of(dump->gaps, isOfJobs)) api::accept_gaps(*dump);
+
         const auto complete = dump ? api::check_complete(*dump, api::DumpUse::document) : base::Result<>();
         if (!complete)
             side.failure = qt(complete.error().detail);

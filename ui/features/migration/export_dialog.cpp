@@ -48,9 +48,14 @@ QString ExportDialog::documentName() const {
 }
 
 void ExportDialog::showDump(const api::ResourcesResponse& dump) {
-    if (const auto complete = api::check_complete(dump, api::DumpUse::document); !complete)
-        return banner_->showMessage(Banner::Kind::bad, qt(complete.error().detail), tr("Retry"),
-                                    [this] { read(); });
+    if (const auto complete = api::check_complete(dump, api::DumpUse::document); !complete) {
+        const auto acceptGaps = [this, accepted = dump]() mutable {
+            api::accept_gaps(accepted);
+            showDump(accepted);
+        };
+        return banner_->showMessage(Banner::Kind::bad, qt(complete.error().detail),
+                                    tr("Continue without these parts"), acceptGaps);
+    }
 
     api::LocalDocument exported = api::document_of(dump, documentName().toStdString());
     document_ = std::move(exported.document);
