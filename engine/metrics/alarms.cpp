@@ -23,6 +23,12 @@ bool shows_outage(const std::vector<api::Point>& points) {
     return !has_broker;
 }
 
+bool has_inactive_broker(const std::vector<api::Point>& points) {
+    return std::ranges::any_of(points, [](const api::Point& point) {
+        return point.series.metric == "InactiveBrokerCount" && point.value > 0;
+    });
+}
+
 } // namespace
 
 std::vector<api::Alarm> recommended_alarms() {
@@ -105,7 +111,12 @@ bool AlarmEvaluator::take(const std::vector<api::Point>& points, std::int64_t no
 
     if (++seconds_in_period_ < alarm_.period_s) return false;
     seconds_in_period_ = 0;
-    const api::AlarmState before = std::exchange(status_.state, end_period());
+
+    // Otherwise the healthy series would report a recovery when the breaching one dies with its broker.
+    const bool keeps_firing_series = status_.state == api::AlarmState::alarm && !second.empty() &&
+                                     alarm_.treat_missing_data != api::MissingData::not_breaching &&
+                                     has_inactive_broker(points);
+    const api::AlarmState before = std::exchange(status_.state, end_period(keeps_firing_series));
     if (before == status_.state) return false;
     status_.since_ms = now_ms;
     return before == api::AlarmState::alarm || status_.state == api::AlarmState::alarm;
@@ -139,13 +150,14 @@ api::AlarmState AlarmEvaluator::end_period_without_data() {
     return state_without_data(treatment, status_.state);
 }
 
-api::AlarmState AlarmEvaluator::end_period() {
+api::AlarmState AlarmEvaluator::end_period(bool keeps_firing_series) {
     const bool resumes = status_.state == api::AlarmState::alarm && !status_.value;
     const bool follows_breaching_gap =
         alarm_.treat_missing_data == api::MissingData::breaching && !status_.value;
     for (auto& [series, entry] : series_states_) {
         const Tally period = std::exchange(entry.period, {});
-        entry.missing = period.count > 0 ? 0 : entry.missing + alarm_.period_s;
+        const bool is_kept = keeps_firing_series && entry.breaches == alarm_.periods;
+        entry.missing = period.count > 0 || is_kept ? 0 : entry.missing + alarm_.period_s;
         if (period.count == 0) continue;
         entry.value = period.of(alarm_.statistic);
         if (follows_breaching_gap) entry.breaches = breaches_;

@@ -38,7 +38,8 @@ private:
         double value = no_value;   ///< From the last period with data.
     };
     bool breaches(double value) const;
-    api::AlarmState end_period();
+    /// With `keeps_firing_series`, a series in ALARM stays there although it has no data.
+    api::AlarmState end_period(bool keeps_firing_series);
     api::AlarmState end_period_without_data();
     /// Updates status_.latest from one second's value of each series.
     void record_latest(const std::map<api::Series, double>& second);

@@ -101,6 +101,7 @@ std::vector<Metric> enhanced_monitoring_metrics() {
         {"OffsetLag", per_topic_per_partition, partition, count, "The high watermark minus the group's committed offset."},
         {"EstimatedTimeLag", per_topic_per_partition, partition, seconds, "Estimated time for the group to catch up, at the rate of its last commits. Absent until a rate is known."},
         {"ActiveBrokerCount", riparium, cluster, count, "Brokers that are online and report metrics."},
+    {"InactiveBrokerCount", riparium, cluster, count, "Brokers that are offline or report no metrics."},
         {"ProduceTotalTimeMsP50", riparium, broker, milliseconds, "Median total time of Produce requests."},
         {"ProduceTotalTimeMsP99", riparium, broker, milliseconds, "99 % of the Produce requests of a second were faster."},
         {"ProduceRemoteTimeMsMean", riparium, broker, milliseconds, "Time that a Produce request waits for the log and for replicas."},

@@ -25,6 +25,7 @@ struct PolledMetric {
 constexpr PolledMetric polled_metrics[] = {
     {"ActiveControllerCount", DataKind::quorum, "1 while the cluster reports an active controller."},
     {"ActiveBrokerCount", DataKind::metadata, "Brokers that are online. It has no value while the cluster is unreachable."},
+    {"InactiveBrokerCount", DataKind::metadata, "Known brokers that are not online."},
     {"GlobalTopicCount", DataKind::metadata, "Topics that this context may describe, including internal topics."},
     {"GlobalPartitionCount", DataKind::metadata, "Partitions of those topics, without their replicas."},
     {"OfflinePartitionsCount", DataKind::metadata, "Partitions without a leader in the cluster's metadata."},
@@ -97,6 +98,7 @@ void add_cluster_points(const api::RowStore& rows, std::vector<api::Point>& poin
         rows.brokers, [](const auto& it) { return it.second.state == api::NodeState::online; });
 
     points.push_back({{"ActiveBrokerCount"}, static_cast<double>(online)});
+    points.push_back({{"InactiveBrokerCount"}, static_cast<double>(std::ssize(rows.brokers) - online)});
     points.push_back({{"GlobalTopicCount"}, static_cast<double>(rows.topics.size())});
     points.push_back({{"GlobalPartitionCount"}, static_cast<double>(rows.partitions.size())});
     points.push_back({{"OfflinePartitionsCount"}, static_cast<double>(offline)});

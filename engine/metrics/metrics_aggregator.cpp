@@ -281,6 +281,8 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
     };
     const auto active_brokers = std::ranges::count_if(snapshot_.brokers, is_active);
     points_.push_back({{"ActiveBrokerCount"}, static_cast<double>(active_brokers)});
+    points_.push_back(
+        {{"InactiveBrokerCount"}, static_cast<double>(std::ssize(snapshot_.brokers) - active_brokers)});
 
     for (const api::BrokerRow& row : snapshot_.brokers) {
         const auto found = brokers_.find(row.id);

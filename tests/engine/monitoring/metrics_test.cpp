@@ -258,6 +258,19 @@ private slots:
         QCOMPARE(states(not_breaching, "XX!!!"), "OAAAO");
     }
 
+    void an_alarm_outlasts_the_death_of_its_broker_but_not_its_removal() {
+        metrics::AlarmEvaluator evaluator({.name = "busy", .what = {"CpuUser"}, .period_s = 1, .periods = 1});
+        QVERIFY(evaluator.take({{{"CpuUser", 1}, 99}, {{"CpuUser", 2}, 0}}, 1));
+
+        const auto state_without_broker_1 = [&](double inactive) {
+            for (int second = 0; second < 10; ++second)
+                evaluator.take({{{"CpuUser", 2}, 0}, {{"InactiveBrokerCount"}, inactive}}, 1);
+            return evaluator.status().state;
+        };
+        QCOMPARE(state_without_broker_1(1), api::AlarmState::alarm);
+        QCOMPARE(state_without_broker_1(0), api::AlarmState::ok);
+    }
+
     void an_alarm_reports_the_latest_sample_beside_the_statistic_of_its_period() {
         metrics::AlarmEvaluator evaluator(
             {"busy", {"CpuUser"}, api::Statistic::average, api::Comparison::above, 60, 2, 1});
