@@ -1,6 +1,7 @@
 #include "app/ctl/scenarios/cluster_observer.h"
 
 #include "api/analysis/internal.h"
+#include "api/analysis/progress.h"
 #include "api/json_names.h"
 #include "kafka/capture/rules.h"
 
@@ -202,8 +203,13 @@ std::int64_t ClusterObserver::lag(const std::string& topic, const PartitionOffse
         if (!topics.contains(topic)) continue;
         PartitionOffsets committed;
         if (const auto group = session_.rows().groups.find({id}); group != session_.rows().groups.end())
-            for (const api::GroupOffset& it : group->second.offsets)
-                if (it.topic == topic) committed[it.partition] = it.offset;
+            for (const api::GroupOffset& it : group->second.offsets) {
+                if (it.topic != topic) continue;
+                // A commit from before a truncation says nothing about the records that the log has now.
+                const bool is_beyond_end = it.offset > now[it.partition] && !api::lag_of(session_.rows(), it);
+                committed[it.partition] = is_beyond_end ? 0 : it.offset;
+            }
+
         for (const auto& [partition, end] : ends) {
             // Before its first commit, a group may be anywhere in the older records. New ones force a commit.
             const std::int64_t start = rows_at_start_.partitions[{topic, partition}].high_watermark;
