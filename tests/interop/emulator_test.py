@@ -313,6 +313,9 @@ class Emulator(unittest.TestCase):
         for change in (ec2.authorize_security_group_ingress, ec2.revoke_security_group_ingress,
                        ec2.authorize_security_group_egress, ec2.revoke_security_group_egress):
             change(**group, IpPermissions=[{'IpProtocol': 'tcp', 'FromPort': 9092, 'ToPort': 9092, 'IpRanges': [{'CidrIp': '10.0.0.0/16'}]}])
+        outbound, = ec2.describe_security_group_rules(Filters=[{'Name': 'group-id', 'Values': [*group.values()]}])['SecurityGroupRules']
+        ec2.modify_security_group_rules(**group, SecurityGroupRules=[
+            {'SecurityGroupRuleId': outbound['SecurityGroupRuleId'], 'SecurityGroupRule': {'IpProtocol': '-1', 'CidrIpv4': '10.0.0.0/16'}}])
         self.assertIn('do not filter connections', self.ctl('aws', 'warnings'))
         entry = {**id_of('NetworkAcl', ec2.describe_network_acls()['NetworkAcls'][0]), 'RuleNumber': 1, 'Egress': False}
         ec2.create_network_acl_entry(**entry, Protocol='-1', RuleAction='allow', CidrBlock='10.0.0.0/16')

@@ -131,6 +131,12 @@ class Secured(unittest.TestCase):
             self.assertEqual([self.log_in_with_token(make_jwt(by)) for by in (key, forger, None)], [trusted == certificate, False, False], self.server.stderr())
             self.assertEqual(self.server.stop(), 0)
 
+        self.serve('scram', *MECHANISMS, '--config', f'sasl.oauthbearer.jwks.endpoint.url=file://{self.folder}/keys')
+        token = make_jwt(key)
+        self.assertTrue(self.log_in_with_token(token))
+        (self.folder / 'keys').write_text('{"keys": []}')
+        until(lambda: not self.log_in_with_token(token), 'the withdrawn key is rejected')
+
     def test_listeners_changed_at_a_restart_persist(self):
         self.serve('plaintext')
         self.server.stop()
