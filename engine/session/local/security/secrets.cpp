@@ -233,7 +233,7 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     if (!gone) return gone.error();
     const auto root = storage::read_private_file(authority());
     if (!root) return root.error();
-    // Older versions signed a cluster's clients with the account's CA. They stay valid, and revocable.
+    // Older versions signed a cluster's clients with the account's CA. They are listed too.
     const auto account_ca = storage::read_private_file(folder_ / account_ca_file);
     std::vector<Issued> all;
     std::error_code error;
