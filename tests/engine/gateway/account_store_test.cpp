@@ -91,7 +91,7 @@ private slots:
         QVERIFY(gateway::read_store(saved).value() == store);
         const auto now = scalars_of(saved);
         base::JsonObject expected = document_;
-        expected["version"] = 4; // The older build accepts only 1, so it cannot erase what it does not know.
+        expected["version"] = 5; // The older build accepts only 1, so it cannot erase what it does not know.
         for (const auto& [path, value] : scalars_of(expected)) {
             if (path.ends_with("|isReplicatorReference") || path.ends_with("|replicatorResourceArn"))
                 continue; // These fields are derived from others.
@@ -142,7 +142,7 @@ private slots:
         const std::filesystem::path folder = temporary.path().toStdString();
         for (const auto& [content, cause] :
              {std::pair{"[1, 2", "not a JSON object"},
-              {R"({"version": 5})", "version must be from 1 to 4"},
+              {R"({"version": 6})", "version must be from 1 to 5"},
               {R"({"version": 1, "clusters": {"a": 5}})", "clusters.a must be an object"}}) {
             std::ofstream(folder / "account.json") << content;
             const auto store = gateway::load_account_store(folder);

@@ -15,7 +15,7 @@ namespace local {
 inline constexpr std::int64_t data_folder_version = 1;
 inline constexpr std::int64_t loss_list_version = 1;
 /// The version in `account.json`. Raise it whenever a member is added.
-inline constexpr std::int64_t account_store_version = 4;
+inline constexpr std::int64_t account_store_version = 5;
 
 /// Fails with `not_supported` if the member of `content` is there and is not an integer up to `supported`.
 base::Result<> check_format_version(const std::filesystem::path& file, const base::JsonObject& content,
