@@ -34,7 +34,7 @@ std::optional<double> parse_number_or_date(const std::string& text, bool is_date
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     if (read.ec == std::errc() && read.ptr == text.data() + text.size()) return number;
     const auto time = is_date ? parse_timestamp(text) : std::nullopt;
-    return time ? std::optional(static_cast<double>(*time / 1000)) : std::nullopt;
+    return time ? std::optional(static_cast<double>(*time) / 1000) : std::nullopt;
 }
 
 /// Parses an IPv4 CIDR into its address and prefix length.
