@@ -98,6 +98,11 @@ class DeadBroker(Outage):
             factors = {topic['name']: topic['replication_factor'] for topic in document['topics']}
             self.assertEqual(factors, {'orders': 3, 'denied': 2, 'offline': 1, 'moving': 1})
 
+    def test_a_clone_with_the_records_of_an_offline_partition_is_refused(self):
+        refused = run_cli('clone', '--from', self.context, self.folder / 'records', '--records', 5, code=1)
+        self.assertIn('offline-0 cannot be read', refused.stderr)
+        self.assertFalse((self.folder / 'records').exists())
+
     def test_a_dump_and_a_clone_without_the_schemas_are_refused(self):
         run_cli('context', 'add', 'registry', '-b', self.server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1')
         self.addCleanup(run_cli, 'context', 'delete', 'registry')

@@ -1,7 +1,9 @@
 // ripariumctl clone: creates a local cluster that resembles another one.
 
+#include "api/analysis/internal.h"
 #include "api/analysis/resource_diff.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/metadata_commands.h"
 #include "api/documents/dump_gaps.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
@@ -56,6 +58,24 @@ base::Result<ClonedRecords> copy_newest_records(const api::ClusterRef& source, c
     return records_of(end);
 }
 
+/// Fails if records are in an offline partition, for which the copy would wait for minutes.
+base::Result<> check_records_readable(BlockingSession& source) {
+    const auto listed = source.request<api::TopicsResponse>(api::DescribeTopics{});
+    if (!listed) return listed.error();
+
+    for (const api::TopicMetadata& topic : listed->topics) {
+        if (topic.internal || api::is_internal_topic(topic.name)) continue;
+
+        for (const api::PartitionMetadata& partition : topic.partitions)
+            if (partition.leader < 0)
+                return base::Error(kafka::ErrorCode::leader_not_available,
+                                   fmt::format("The records of {}-{} cannot be read, because it is offline "
+                                               "(LEADER_NOT_AVAILABLE). Try again later, or omit --records.",
+                                               topic.name, partition.index));
+    }
+    return {};
+}
+
 /// Starts the clone once, which creates its resources, and stops it again.
 base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
                                            const api::ClusterLayout& layout, const api::ClusterRef& source,
@@ -92,7 +112,10 @@ int clone_cluster(const Invocation& call) {
     BlockingSession session(selection_of(*source), BlockingSession::Rows::without, std::chrono::minutes(10));
     const auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return report_failure(printable(fmt::format("{}: {}", *from, dump.error().detail)));
-    if (const auto complete = api::check_complete(*dump, api::DumpUse::clone); !complete)
+
+    auto complete = api::check_complete(*dump, api::DumpUse::clone);
+    if (complete && *records > 0) complete = check_records_readable(session);
+    if (!complete)
         return report_failure(
             printable(fmt::format("{}: {} No clone was created.", *from, complete.error().detail)));
 
