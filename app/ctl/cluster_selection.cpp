@@ -90,17 +90,32 @@ bool names_saved_context(const std::string& name) {
     return !name.empty() && name != local_cluster_name;
 }
 
+/// Whether all of `servers` are in the cluster's address range, and none is one of its brokers any more.
+bool names_only_removed_brokers(const std::string& servers, const std::string& data_dir) {
+    const auto named = net::parse_bootstrap(servers);
+    const std::vector<net::Endpoint> brokers = local::load_broker_endpoints(data_dir, false);
+    if (!named || brokers.empty()) return false;
+
+    const auto own = net::address_parts_of(brokers.front());
+    return own && std::ranges::all_of(*named, [&](const net::Endpoint& server) {
+               const auto place = net::address_parts_of(server);
+               const bool is_broker = std::ranges::count(brokers, server.host, &net::Endpoint::host) > 0;
+               return place && place->range == own->range && !is_broker;
+           });
+}
+
 bool uses_bootstrap(const Invocation& call) {
     if (!accepts_external(call) || call.has("--data-dir") || call.has("--context")) return false;
     if (has_selection_option(call)) return true;
-    if (option_or_variable(call, "--bootstrap-server", bootstrap_variable).empty()) return false;
+    const std::string servers = option_or_variable(call, "--bootstrap-server", bootstrap_variable);
+    if (servers.empty()) return false;
     // `run` sets both variables. Only the data folder gives the cluster's own rows and, if it is secured, the
     // owner's access.
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir || call.has("--command-property") || call.has("--socks-proxy")) return true;
     if (call.command->target == Command::Target::any_cluster) return false;
     const auto owner = local::load_admin_connection(*data_dir);
-    return owner && !*owner;
+    return owner && !*owner && !names_only_removed_brokers(servers, *data_dir);
 }
 
 base::Result<> check_option_conflicts(const Invocation& call) {

@@ -102,6 +102,10 @@ class ChangingBrokers(ClientTest):
         server.ctl('load-generator', 'resume', 'shop')
         until(lambda: len(values(server, 'load')) > before, 'the generator writes again')
 
+    def test_commands_under_run_work_after_its_bootstrap_server_is_removed(self):
+        script = '"$0" broker add a && "$0" broker remove 1 --yes && echo hello | "$0" produce orders'
+        run_cli('run', '--preset', 'single', '--topic', 'orders', '--', 'sh', '-c', script, CTL)
+
     def test_dynamic_configs_survive_a_failed_removal_and_do_not_pass_to_a_new_broker(self):
         def has_config():
             return '1234567' in server.ctl('config', 'describe', 'broker', 3)
