@@ -261,6 +261,57 @@ private Q_SLOTS:
         QVERIFY(!MaskFixture({"@key"}).mask(double_quoted("{'url':'/users/16909060'}"), "\1\2\3\4"));
     }
 
+    void a_word_in_the_name_of_a_field_is_not_a_repetition() {
+        MaskFixture f({"name", "address"});
+        QVERIFY(f.mask(double_quoted("{'name':'Price','price':3}")));
+        QVERIFY(f.mask(double_quoted("{'address':{'type':'shipping'},'shipping_cost':3}")));
+
+        for (const char* leak :
+             {"{'name':'Ann','scores':{'ann':1}}", "{'name':'annlee','annlee':1}",
+              "{'name':'annlee','roles':{'annlee_admin':1}}", "{'name':'annlee80','by_annlee80':1}",
+              "{'name':'AnnLee','annlee':1}", "{'name':'Price','price':3,'to':'Mr Price'}"})
+            QVERIFY2(!f.mask(double_quoted(leak)), leak);
+    }
+
+    void a_kept_timestamp_may_contain_a_date_that_no_mask_names() {
+        MaskFixture f({"born"}, SchemaType::json, "{}", {"at"});
+        QVERIFY(f.mask(double_quoted("{'at':'2026-05-04T10:00:00Z','day':'2026-05-04'}")));
+        QVERIFY(!f.mask(double_quoted("{'at':'2026-05-04T10:00:00Z','born':'2026-05-04'}")));
+
+        const std::string value = double_quoted("{'at':'born on 2026-05-04','day':'2026-05-04'}");
+        records::RecordView record;
+        record.value = base::as_bytes(value);
+        QVERIFY(has_text(f.masker.mask(record)->refusal, "--keep"));
+    }
+
+    void addresses_whole_numbers_and_arrays_of_bytes_are_found() {
+        MaskFixture f({"m"});
+        for (const char* leak :
+             {"{'m':'Ann <ann@shop.vn>','x':'550 ann@shop.vn'}",
+              "{'m':'mailto:a@b.vn?cc=bob%40shop.vn.','x':'bob@shop.vn'}",
+              "{'m':4915112345678.0,'x':'4915112345678'}", "{'m':'4915112345678','x':4.915112345678E12}",
+              "{'m':'a@b.vn','x':{'data':[-1,97,64,98,46,118,110]}}",
+              "{'m':[97,64,98,46,118,110],'x':'a@b.vn'}"})
+            QVERIFY2(!f.mask(double_quoted(leak)), leak);
+        QVERIFY(f.mask(
+            double_quoted("{'m':['Ann <ann@shop.vn>',12345.5,'@@'],'x':['bob@shop.vn',12345,[1,2,3]]}")));
+    }
+
+    void keys_with_dots_and_generated_ids_are_not_kept_unless_a_schema_declares_them() {
+        MaskFixture f({}, SchemaType::json, "{'properties':{'http.method':{}}}", {"n", "os.name"});
+        const auto stays = [&f](const std::string& name) {
+            return f.mask(f.frame("{'by':{'" + name + "':1}}")) && has_text(f.value, name);
+        };
+        for (const char* name :
+             {"addressLine2", "dateOfBirth", "sha256", "customerIDNumber", "os.type", "http.method"})
+            QVERIFY2(stays(name), name);
+
+        for (const std::string name : {"ann.lee", "cus_NffrFeUfNV2Hib", "user12345", "U02AB3CDE"}) {
+            QVERIFY(f.mask(double_quoted("{'by':{'" + name + "':1}}")));
+            QVERIFY2(!has_text(f.value, name), name.c_str());
+        }
+    }
+
     void a_masked_map_loses_the_keys_that_are_data() {
         MaskFixture f({"contacts"});
         QVERIFY(f.mask(double_quoted("{'contacts':{'ann@shop.vn':{'first name':'x'},'+84 912 345 678':1}}")));

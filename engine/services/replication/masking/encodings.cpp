@@ -4,7 +4,9 @@
 #include "base/utf8.h"
 
 #include <charconv>
+#include <cmath>
 #include <cstdint>
+#include <fmt/format.h>
 
 namespace replication {
 namespace {
@@ -140,6 +142,35 @@ std::optional<std::string> from_hex(std::string_view digits) {
     std::string bytes;
     while (const auto byte = take_hex_escape(digits, "", 2)) bytes += static_cast<char>(*byte);
     return digits.empty() ? std::optional(std::move(bytes)) : std::nullopt;
+}
+
+std::optional<std::string> whole_number_digits(std::string_view text) {
+    const std::size_t point = text.find('.');
+    if (point == text.npos) return std::nullopt;
+
+    double number = 0;
+    const char* const last = text.data() + text.size();
+    if (std::from_chars(text.data(), last, number).ptr != last) return std::nullopt;
+    if (number != std::floor(number) || std::abs(number) < 1e4 || std::abs(number) > 1e30)
+        return std::nullopt;
+
+    // The text can have more digits than a double.
+    const bool has_exponent = text.find_first_of("eE") != text.npos;
+    return has_exponent ? fmt::format("{:.0f}", number) : std::string(text.substr(0, point));
+}
+
+std::vector<std::string> addresses_in(std::string_view text) {
+    constexpr std::string_view delimiters = "@ \t\r\n<>()[]{}\"'`,;:=?!&#*|/\\";
+    std::vector<std::string> addresses;
+    for (std::size_t at = text.find('@', 1); at != text.npos; at = text.find('@', at + 1)) {
+        const std::size_t before = text.find_last_of(delimiters, at - 1);
+        const std::size_t start = before == text.npos ? 0 : before + 1;
+
+        std::string_view address = text.substr(0, text.find_first_of(delimiters, at + 1)).substr(start);
+        while (address.ends_with('.')) address.remove_suffix(1);
+        if (!address.starts_with('@') && !address.ends_with('@')) addresses.emplace_back(address);
+    }
+    return addresses;
 }
 
 } // namespace replication

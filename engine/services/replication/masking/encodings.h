@@ -21,4 +21,9 @@ std::string unescaped(std::string_view text);
 /// Returns nullopt unless `digits` are pairs of hexadecimal digits.
 std::optional<std::string> from_hex(std::string_view digits);
 
+/// Returns "12345" for "12345.0" or "1.2345E4". Returns nullopt for other text, and for fewer than 5 digits.
+std::optional<std::string> whole_number_digits(std::string_view text);
+/// Returns the e-mail addresses in a text such as "Ann <ann@example.com>".
+std::vector<std::string> addresses_in(std::string_view text);
+
 } // namespace replication

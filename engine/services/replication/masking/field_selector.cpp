@@ -1,5 +1,6 @@
 #include "services/replication/masking/field_selector.h"
 
+#include "base/base64.h"
 #include "base/json/literals.h"
 #include "base/text.h"
 
@@ -26,6 +27,27 @@ bool leads_to(const FieldPath& path, const FieldPath& kept) {
         return wanted == "*" || name == wanted;
     };
     return path.size() <= kept.size() && std::equal(path.begin(), path.end(), kept.begin(), matches);
+}
+
+/// Random letters and digits mix more than those of a name in camel case. After a prefix in snake case, even
+/// two capitals are unusual.
+bool looks_random(std::string_view word, bool follows_prefix) {
+    constexpr std::size_t min_size = 8, min_size_without_digits = 14;
+    if (word.size() < min_size) return false;
+
+    std::size_t upper = 0, lower = 0, numbers = 0;
+    bool follows_digit = false;
+    for (const char c : word) {
+        const bool is_digit = c >= '0' && c <= '9';
+        if (is_digit && !follows_digit) ++numbers;
+        if (c >= 'A' && c <= 'Z') ++upper;
+        if (c >= 'a' && c <= 'z') ++lower;
+        follows_digit = is_digit;
+    }
+    if (numbers >= 2) return true;
+
+    const bool has_many_capitals = follows_prefix ? upper >= 2 : 3 * upper >= word.size();
+    return word.size() >= min_size_without_digits && lower > 0 && has_many_capitals;
 }
 
 } // namespace
@@ -130,6 +152,39 @@ bool is_identifier(std::string_view name) {
 
     const bool starts_like_number = lower[0] == '-' || (lower[0] >= '0' && lower[0] <= '9');
     return !starts_like_number && has_only("abcdefghijklmnopqrstuvwxyz0123456789_-.$");
+}
+
+bool is_generated_id(std::string_view name) {
+    constexpr std::ptrdiff_t min_digits = 5;
+    if (std::ranges::count_if(name, [](char c) { return c >= '0' && c <= '9'; }) >= min_digits) return true;
+
+    bool follows_prefix = false;
+    for (const std::string& word : base::split(name, '_')) {
+        if (looks_random(word, follows_prefix)) return true;
+        follows_prefix = !word.empty() && word == base::lower_case(word);
+    }
+    return false;
+}
+
+void SchemaWords::add(std::string_view schema_text) {
+    // A Protobuf schema can be a descriptor in Base64.
+    const auto descriptor = base::from_base64(schema_text);
+    if (descriptor) schema_text = base::as_text(*descriptor);
+
+    std::string word;
+    for (const char c : normalized_name(schema_text) + ' ') {
+        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '$' || c == '@') {
+            word += c;
+        } else {
+            words_.insert(word);
+            word.clear();
+        }
+    }
+}
+
+bool SchemaWords::contains(std::string_view name) const {
+    return std::ranges::all_of(name_parts(name),
+                               [this](const std::string& part) { return words_.contains(part); });
 }
 
 } // namespace replication

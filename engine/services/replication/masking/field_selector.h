@@ -60,5 +60,18 @@ private:
 
 /// Whether `name` looks like the name of a field, and not like data such as an address, a number or a UUID.
 bool is_identifier(std::string_view name);
+/// Whether an identifier looks generated, like "cus_NffrFeUfNV2Hib" or "user12345", unlike "addressLine2".
+bool is_generated_id(std::string_view name);
+
+/// The words in the text of a schema, without case, '_' and '-'. They include all names that it declares.
+class SchemaWords {
+public:
+    void add(std::string_view schema_text);
+    /// Whether the schema has each part of a name such as "com.shop.Order".
+    bool contains(std::string_view name) const;
+
+private:
+    std::set<std::string> words_;
+};
 
 } // namespace replication

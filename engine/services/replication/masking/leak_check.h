@@ -27,8 +27,9 @@ class LeakCheck {
 public:
     enum class Kind {
         data,
-        whole_key, ///< A key without fields, which must not equal even the shortest masked value.
-        name,      ///< The name of a field or a header, or the key of a map.
+        whole_key,  ///< A key without fields, which must not equal even the shortest masked value.
+        name,       ///< The name of a field or a header, or the key of a map.
+        field_name, ///< A name beside a masked or kept field, so probably not the key of a map.
     };
 
     void add_replaced(const FieldLocation& location, std::string value);
@@ -42,7 +43,11 @@ private:
         FieldLocation location;
         std::string bytes;
         Kind kind = Kind::data;
+
+        bool is_name() const { return kind == Kind::name || kind == Kind::field_name; }
     };
+    class Searches;
+
     std::vector<Entry> searched_values() const;
 
     std::vector<Entry> replaced_, copied_;

@@ -95,6 +95,28 @@ std::string field_of(const JsonTree& tree, std::uint32_t node) {
     return node == 0 ? "" : tree.name(node);
 }
 
+/// Returns the bytes of an array of numbers, as Node.js writes a Buffer. Java's bytes are signed.
+std::optional<std::string> bytes_of_array(const JsonTree& tree, std::uint32_t node) {
+    if (tree.node(node).kind != JsonKind::array) return std::nullopt;
+
+    std::string bytes;
+    for (std::uint32_t row = 0; row < tree.node(node).child_count; ++row) {
+        const auto number = exact_integer(tree.raw(tree.child(node, row)));
+        if (!number || *number < -128 || *number > 255) return std::nullopt;
+        bytes += static_cast<char>(*number);
+    }
+    return bytes;
+}
+
+/// An object with a field that the user has named is a structure. Any other one may be a map.
+LeakCheck::Kind kind_of_names(const JsonTree& tree, std::uint32_t node, const FieldSelector& selector) {
+    for (std::uint32_t row = 0; row < tree.node(node).child_count; ++row) {
+        const std::uint32_t child = tree.child(node, row);
+        if (tree.has_name(child) && selector.mentions(tree.name(child))) return LeakCheck::Kind::field_name;
+    }
+    return LeakCheck::Kind::name;
+}
+
 /// REQUIRES: the edits replace names and scalars, in the order of the text.
 std::string edited_json(const JsonTree& tree, const JsonEdits& edits) {
     std::string out;
@@ -236,19 +258,31 @@ RecordMasker::Scope RecordMasker::enter_field(Scope scope, std::string_view name
 }
 
 /// JSON does not tell the keys of a map from the names of fields, so the form of the name decides.
-RecordMasker::Replacement RecordMasker::mask_name(const Scope& parent, const Scope& field,
-                                                  std::string_view name) {
-    if (selector_.mentions(name)) return std::nullopt;
-
+bool RecordMasker::replaces_name(const Scope& parent, const Scope& field, std::string_view name) const {
     const bool keeps_only_named = selector_.default_treatment() == Treatment::not_kept;
     const bool is_not_kept = keeps_only_named && is_replaced(field.treatment);
-    const bool is_masked_data = parent.treatment == Treatment::masked && is_data_as_name(name);
-    if ((is_not_kept || is_masked_data) && !is_identifier(name)) {
+    if (!is_not_kept && parent.treatment != Treatment::masked) return false;
+    if (!is_identifier(name)) return is_not_kept || is_data_as_name(name);
+
+    if (parent.schema_words && parent.schema_words->contains(name)) return false;
+    if (is_generated_id(name)) return true;
+
+    // A name with dots can be a user or a host. It is a path if it starts with a selected field.
+    const std::size_t dot = name.find('.');
+    const bool is_header_name = parent.part == "header" && parent.field.empty();
+    return is_not_kept && dot != name.npos && !is_header_name && !selector_.mentions(name.substr(0, dot));
+}
+
+RecordMasker::Replacement RecordMasker::mask_name(const Scope& parent, const Scope& field,
+                                                  std::string_view name, LeakCheck::Kind kind) {
+    if (selector_.mentions(name)) return std::nullopt;
+
+    if (replaces_name(parent, field, name)) {
         current_.leaks.add_replaced(parent, std::string(name));
         return pseudonyms_.of_text(name);
     }
 
-    current_.leaks.add_copied(parent, std::string(name), LeakCheck::Kind::name);
+    current_.leaks.add_copied(parent, std::string(name), is_identifier(name) ? kind : LeakCheck::Kind::name);
     return std::nullopt;
 }
 
@@ -270,6 +304,14 @@ void RecordMasker::find_leaves(const Scope& scope, const JsonTree& tree, std::ui
     if (!is_container(tree, node))
         if (auto leaf = mask_scalar(scope, tree, node)) leaves.push_back(std::move(*leaf));
 
+    if (auto bytes = bytes_of_array(tree, node)) {
+        if (!is_replaced(scope.treatment))
+            current_.leaks.add_copied(scope, std::move(*bytes));
+        else if (is_plain_text(*bytes))
+            current_.leaks.add_replaced(scope, std::move(*bytes));
+    }
+
+    const LeakCheck::Kind name_kind = kind_of_names(tree, node, selector_);
     for (std::uint32_t row = 0; row < tree.node(node).child_count; ++row) {
         const std::uint32_t child = tree.child(node, row);
         if (!tree.has_name(child)) {
@@ -288,9 +330,15 @@ void RecordMasker::find_leaves(const Scope& scope, const JsonTree& tree, std::ui
         if (name == "@type" && tree.node(child).kind == JsonKind::string)
             enclosing.treatment = Treatment::copied;
 
+        SchemaWords connect_words;
+        if (is_connect_payload(tree, child)) {
+            connect_words.add(tree.raw(tree.child(node, 1 - row)));
+            enclosing.schema_words = &connect_words;
+        }
+
         const std::size_t length = current_.path.size();
         const Scope field = enter_field(std::move(enclosing), name);
-        if (const Replacement new_name = mask_name(scope, field, name))
+        if (const Replacement new_name = mask_name(scope, field, name, name_kind))
             leaves.push_back({.node = child, .replacements = {json_string(*new_name)}, .is_name = true});
         find_leaves(field, tree, child, leaves);
         current_.path.resize(length);
@@ -386,12 +434,13 @@ RecordMasker::Replacement RecordMasker::mask_json(const Scope& scope, const Json
 }
 
 /// A field whose pseudonym the schema rejects, such as an enum or a date, moves on to its next replacement.
-RecordMasker::Replacement RecordMasker::mask_frame(const Scope& scope, const serde::Frame& frame,
-                                                   KnownSchema& known, const JsonTree& tree) {
+RecordMasker::Replacement RecordMasker::mask_frame(Scope scope, const serde::Frame& frame, KnownSchema& known,
+                                                   const JsonTree& tree) {
     const serde::Schema& schema = *known.schema;
     std::vector<base::Byte> storage;
     const auto [body, message] = std::get<serde::BarePayload>(serde::unframe(frame, schema, storage));
 
+    scope.schema_words = &known.words;
     std::vector<Leaf> leaves;
     find_leaves(scope, tree, 0, leaves);
     if (schema.type() == serde::SchemaType::protobuf) {
@@ -495,6 +544,9 @@ RecordMasker::KnownSchema& RecordMasker::schema_of(const serde::Frame& frame) {
     KnownSchema& known = schemas_[frame.id];
     if (!source) return known;
     if (const auto parsed = serde::parse_registered_schema(*source)) known.schema = *parsed;
+
+    known.words.add(source->text);
+    for (const auto& [name, text] : source->dependencies) known.words.add(text);
     return known;
 }
 

@@ -51,17 +51,21 @@ private:
     };
     struct KnownSchema {
         serde::SchemaPtr schema; ///< Null if there is none, or it is invalid.
+        SchemaWords words;
         /// Valid values as JSON, by message and field name. Filled on first use.
         std::map<serde::MessageIndex, std::map<std::string, std::vector<std::string>>> samples;
     };
     /// The position of the walk through a record. Its path is `current_.path`.
     struct Scope : FieldLocation {
-        int depth = 0; ///< How many strings or bytes hold this document.
+        int depth = 0;                             ///< How many strings or bytes hold this document.
+        const SchemaWords* schema_words = nullptr; ///< Null outside data with a schema.
     };
     using Replacement = std::optional<std::string>; ///< Unset keeps the bytes.
 
     Scope enter_part(std::string_view part);
     Scope enter_field(Scope scope, std::string_view name);
+    /// Whether the name of the field that was just entered is data, and gets a pseudonym.
+    bool replaces_name(const Scope& parent, const Scope& field, std::string_view name) const;
 
     // These throw the reason for a refusal as a std::string, and the registry's base::Error. Each passes all
     // data that it does not replace to `current_.leaks`.
@@ -70,13 +74,14 @@ private:
     bool mask_part(const Scope& scope, std::optional<base::Bytes>& bytes,
                    std::optional<base::Bytes> schema_header);
     Replacement mask_unframed(const Scope& scope, base::Bytes bytes);
-    Replacement mask_frame(const Scope& scope, const serde::Frame& frame, KnownSchema& known,
+    Replacement mask_frame(Scope scope, const serde::Frame& frame, KnownSchema& known,
                            const serde::JsonTree& tree);
     Replacement mask_json(const Scope& scope, const serde::JsonTree& tree);
     /// These return false unless `text` holds a document. Otherwise they mask it in place.
     bool mask_embedded_json(Scope scope, std::string& text);
     bool mask_embedded_frame(Scope scope, std::string& text);
-    Replacement mask_name(const Scope& parent, const Scope& field, std::string_view name);
+    Replacement mask_name(const Scope& parent, const Scope& field, std::string_view name,
+                          LeakCheck::Kind kind = LeakCheck::Kind::name);
     std::string mask_binary(const Scope& scope, base::Bytes bytes);
     void find_leaves(const Scope& scope, const serde::JsonTree& tree, std::uint32_t node,
                      std::vector<Leaf>& leaves);
