@@ -18,6 +18,14 @@ using serde::RegistryMode;
     throw base::Error(base::ErrorCategory::invalid_argument, std::move(message));
 }
 
+/// Whether `level` rejects every schema that `other` rejects.
+bool is_as_strict(serde::CompatibilityLevel level, serde::CompatibilityLevel other) {
+    using enum serde::CompatibilityLevel;
+    if (level == other || other == none || level == full_transitive) return true;
+    if (other == backward) return level == full || level == backward_transitive;
+    return other == forward && (level == full || level == forward_transitive);
+}
+
 /// One side of the copy, as it was before the first write.
 struct RegistrySnapshot {
     template <class Response = api::Done>
@@ -41,7 +49,7 @@ struct RegistrySnapshot {
     std::vector<api::SchemaVersion> versions{};
     std::vector<api::SchemaSpec> specs{}; ///< Holds the definitions of `versions`.
     std::map<api::SubjectVersion, std::size_t> indexes{};
-    std::vector<std::string> live_subjects{};
+    std::set<std::string> live_subjects{};
 };
 
 class SchemaCopier {
@@ -59,8 +67,12 @@ public:
             return copy_from_glue();
         check_conflicts();
         check_modes();
+        const SchemaGraph graph(source_.specs);
+        const auto order = graph.registration_order();
+        if (!order) throw order.error();
+
         reset_import_modes();
-        copy_versions();
+        copy_versions(graph, *order);
         copy_levels();
     }
 
@@ -76,8 +88,11 @@ private:
     void check_conflicts() const;
     void check_modes();
     void reset_import_modes();
-    void copy_versions();
+    void copy_versions(const SchemaGraph& graph, const std::vector<std::size_t>& order);
     void import_version(std::size_t index);
+    /// Returns `wanted`, or with a warning the target's level if `wanted` would weaken it.
+    serde::CompatibilityLevel safe_level(const std::string& subject, serde::CompatibilityLevel wanted,
+                                         const api::SchemaSettingsResponse& target);
     void copy_levels();
     void copy_from_glue();
 
@@ -92,7 +107,7 @@ void SchemaCopier::read(RegistrySnapshot& registry) const {
     const auto listed = registry.request<api::SubjectsResponse>(api::ListSubjects{true});
     for (const api::SubjectSummary& subject : listed.subjects) {
         check_continue();
-        if (!subject.deleted) registry.live_subjects.push_back(subject.name);
+        if (!subject.deleted) registry.live_subjects.insert(subject.name);
         auto described = registry.request<api::SubjectResponse>(api::DescribeSubject{subject.name});
         for (api::SchemaVersion& it : described.versions) {
             bytes += sizeof it + it.subject.size() + size_of(it.definition);
@@ -168,15 +183,12 @@ void SchemaCopier::reset_import_modes() {
     }
 }
 
-void SchemaCopier::copy_versions() {
-    const SchemaGraph graph(source_.specs);
-    const auto order = graph.registration_order();
-    if (!order) throw order.error();
+void SchemaCopier::copy_versions(const SchemaGraph& graph, const std::vector<std::size_t>& order) {
     std::set<std::optional<std::size_t>> referenced;
     for (const api::SchemaSpec& spec : source_.specs)
         for (const auto& reference : spec.definition.references) referenced.insert(graph.find(reference));
     std::vector<api::DeleteSchema> deferred;
-    for (const std::size_t index : *order) {
+    for (const std::size_t index : order) {
         check_continue();
         const api::SchemaVersion &it = source_.versions[index], *existing = target_.find(it);
         if (!existing) import_version(index);
@@ -218,6 +230,19 @@ void SchemaCopier::import_version(std::size_t index) {
     ++progress_.schemas;
 }
 
+serde::CompatibilityLevel SchemaCopier::safe_level(const std::string& subject,
+                                                   serde::CompatibilityLevel wanted,
+                                                   const api::SchemaSettingsResponse& target) {
+    const serde::CompatibilityLevel current = effective_level(target);
+    if (is_as_strict(wanted, current)) return wanted;
+
+    warn(fmt::format(
+        "Subject {} keeps the compatibility level {} on the target, because the source's {} would weaken it. "
+        "The source's versions may not meet that level. To change it, use 'ripariumctl schema config'.",
+        subject, serde::name_of(current), serde::name_of(wanted)));
+    return current;
+}
+
 /// The target's global level stays, because other subjects depend on it.
 void SchemaCopier::copy_levels() {
     for (const std::string& subject : source_.live_subjects) {
@@ -226,6 +251,13 @@ void SchemaCopier::copy_levels() {
         auto level = from.subject.compatibility;
         if (!level && (to.subject.compatibility || from.global.compatibility != to.global.compatibility))
             level = from.global.compatibility;
+
+        const api::SchemaSettingsResponse& before = target_settings_[subject];
+        if (target_.live_subjects.contains(subject) || before.subject.compatibility) {
+            const serde::CompatibilityLevel wanted = effective_level(from);
+            if (safe_level(subject, wanted, before) != wanted) level = before.subject.compatibility;
+        }
+
         if (level && level != to.subject.compatibility)
             target_.request(api::SetSchemaCompatibility{subject, level});
         if (!validates_new_schemas(from) && validates_new_schemas(to))
@@ -239,6 +271,9 @@ void SchemaCopier::copy_from_glue() {
     for (api::SchemaSpec& spec : command.resources.schemas.emplace(source_.specs)) {
         check_continue();
         spec.compatibility = source_.settings(spec.subject).subject.compatibility;
+        if (spec.compatibility && target_.live_subjects.contains(spec.subject))
+            spec.compatibility =
+                safe_level(spec.subject, *spec.compatibility, target_.settings(spec.subject));
     }
     const auto applied = target_.request<api::PlanResponse>(command);
     for (const api::ResourceChange& step : applied.changes)

@@ -16,11 +16,6 @@ namespace {
 using StepAction = api::ResourceChange::Action;
 using serde::CompatibilityLevel;
 
-CompatibilityLevel effective_level(const api::SchemaSettingsResponse& settings) {
-    return settings.subject.compatibility.value_or(
-        settings.global.compatibility.value_or(CompatibilityLevel::backward));
-}
-
 base::Result<> first_incompatibility(const std::vector<std::string>& messages) {
     if (messages.empty()) return {};
     return base::Error(base::ErrorCategory::invalid_argument, messages.front());
@@ -294,6 +289,11 @@ base::Result<> SchemaReconciler::prune() {
 }
 
 } // namespace
+
+CompatibilityLevel effective_level(const api::SchemaSettingsResponse& settings) {
+    return settings.subject.compatibility.value_or(
+        settings.global.compatibility.value_or(CompatibilityLevel::backward));
+}
 
 bool validates_new_schemas(const api::SchemaSettingsResponse& settings) {
     return settings.subject.validate_new_schemas.value_or(

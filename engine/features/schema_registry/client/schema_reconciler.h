@@ -22,4 +22,7 @@ base::Result<api::PlanResponse> reconcile_schemas(RegistryClient& client, const 
 /// The effective value of the subject's `validateNewSchemas`.
 bool validates_new_schemas(const api::SchemaSettingsResponse& settings);
 
+/// Returns the subject's own level, or else the registry's.
+serde::CompatibilityLevel effective_level(const api::SchemaSettingsResponse& settings);
+
 } // namespace schema_registry
