@@ -144,11 +144,23 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     if (!target) return failed_copy("Cannot use the target: " + target.error().detail);
     auto masking = options.replaces_fields() ? mask_settings(from, stop) : replication::MaskSettings();
     if (!masking) return failed_copy("Cannot mask the records: " + masking.error().detail);
+
     api::CopyProgress registry;
-    if (options.schemas) {
+    if (options.schemas && options.topic_patterns.empty()) {
         copy_registry(from, to, stop, on_progress, registry);
-        if (registry.phase != api::CopyPhase::finished || options.topic_patterns.empty()) return registry;
+        return registry;
     }
+
+    // The topics are checked, then the schemas are checked and written, and then the topics are written.
+    replication::CopyHooks hooks;
+    hooks.check_target = [&] { return local::check_write_access(to); };
+    if (options.schemas)
+        hooks.before_first_write = [&]() -> base::Result<> {
+            copy_registry(from, to, stop, on_progress, registry);
+            if (registry.phase == api::CopyPhase::finished) return {};
+            return base::Error(base::ErrorCategory::other, registry.failure);
+        };
+
     const auto with_schemas = [&](api::CopyProgress progress) {
         progress.schemas = registry.schemas;
         progress.warnings.insert(progress.warnings.begin(), registry.warnings.begin(),
@@ -157,8 +169,8 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     };
     api::CopyProgress result = with_schemas(replication::copy(
         std::move(*source), std::move(*target), options, stop,
-        [&](const api::CopyProgress& progress) { on_progress(with_schemas(progress)); },
-        [&] { return local::check_write_access(to); }, std::move(*masking)));
+        [&](const api::CopyProgress& progress) { on_progress(with_schemas(progress)); }, std::move(hooks),
+        std::move(*masking)));
     if (options.schemas && result.phase == api::CopyPhase::finished) {
         // The copied records may use schemas that were registered meanwhile.
         result.phase = api::CopyPhase::verifying;

@@ -15,7 +15,6 @@ namespace {
 using namespace std::chrono_literals;
 using api::CopyPhase;
 using ProgressCallback = std::function<void(const api::CopyProgress&)>;
-using TargetCheck = std::function<base::Result<>()>;
 
 /// Without `follow`, the copy fails if a step makes no progress for this long.
 constexpr auto retry_timeout = 5min;
@@ -27,9 +26,9 @@ constexpr auto target_check_interval = 1s;
 class Copier {
 public:
     Copier(client::ClusterOptions source, client::ClusterOptions target, const api::CopyOptions& options,
-           const std::stop_token& stop, const ProgressCallback& on_progress, const TargetCheck& check_target,
+           const std::stop_token& stop, const ProgressCallback& on_progress, CopyHooks hooks,
            MaskSettings masking)
-        : on_progress_(on_progress), check_target_(check_target),
+        : on_progress_(on_progress), hooks_(std::move(hooks)),
           forward_stop_(stop, [this] { stop_.request_stop(); }),
           loop_(stop_.get_token(), [this] { on_tick(); }), source_(loop_, "source", std::move(source)),
           target_(loop_, "target", std::move(target)), state_{options, source_, target_, {}, {}},
@@ -58,6 +57,7 @@ private:
     void refresh_metadata();
     /// Refreshes the metadata and runs `step`, until it ends without a retriable error.
     void with_retries(const std::function<void()>& step);
+    void prepare_to_write();
     /// Returns when the records are copied, or with `follow` when the source's topics have changed.
     void copy_records();
     void follow();
@@ -67,7 +67,7 @@ private:
     api::CopyProgress progress();
 
     const ProgressCallback& on_progress_;
-    const TargetCheck& check_target_;
+    CopyHooks hooks_;
     std::stop_source stop_;
     std::stop_callback<std::function<void()>> forward_stop_;
     base::Instant next_target_check_{};
@@ -117,8 +117,8 @@ void Copier::on_tick() {
 
 void Copier::check_write_access() {
     next_target_check_ = loop_.now() + target_check_interval;
-    if (!check_target_ || !access_failure_.empty()) return;
-    const auto allowed = check_target_();
+    if (!hooks_.check_target || !access_failure_.empty()) return;
+    const auto allowed = hooks_.check_target();
     if (allowed) return;
     access_failure_ = "The copy was stopped, and can be resumed. " + allowed.error().detail;
     stop_.request_stop();
@@ -129,6 +129,7 @@ void Copier::run_steps() {
     do with_retries([this] { copy_records(); });
     while (state_.options.follow);
     with_retries([this] { restore_configs(state_, store_); });
+    filter_.check_any_copied();
     if (state_.options.groups) {
         state_.progress.phase = CopyPhase::groups;
         with_retries([this] { groups_.sync_offsets(); });
@@ -206,10 +207,10 @@ void Copier::refresh_metadata() {
             const base::TopicId id = cluster == &source_ ? checkpoint.source_id : checkpoint.target_id;
             const client::Topic* now = cluster->find(name);
             if (now && !id.is_zero() && !now->id.is_zero() && now->id != id)
-                throw CopyError{fmt::format("Topic {} was deleted and recreated on the {} during the copy. "
-                                            "Delete the topic on the target, and run the copy again.",
-                                            name, cluster->role()),
-                                false};
+                throw CopyError{
+                    fmt::format("Topic {} was deleted and recreated on the {} during the copy. {}", name,
+                                cluster->role(), start_over),
+                    false};
         }
     }
 }
@@ -244,16 +245,31 @@ void Copier::with_retries(const std::function<void()>& step) {
     }
 }
 
-void Copier::copy_records() {
-    if (state_.options.follow) select_topics();
-    // A copy that is refused must leave the target as it is, so this precedes the run's first write and each
-    // new topic or partition.
+/// A copy that is refused must leave the target as it is, so the checks precede the run's first write and
+/// each new topic or partition.
+void Copier::prepare_to_write() {
     const auto needs_partitions = [this](const auto& topic) {
         const client::Topic* copy = target_.find(topic.first);
         return !copy || copy->partitions.size() < topic.second.partitions.size();
     };
-    if (store_.run() < 0 || std::ranges::any_of(state_.topics, needs_partitions))
-        if (!check_target_partitions(state_) && store_.run() < 0) filter_.check_masks();
+    const bool has_written = store_.run() >= 0;
+    if (has_written && std::ranges::none_of(state_.topics, needs_partitions)) return;
+
+    state_.locate_all(source_); // It throws while a partition has no leader.
+    const bool is_resumed = check_target_partitions(state_);
+    if (!is_resumed && !has_written) filter_.check_masks();
+    if (!hooks_.before_first_write) return;
+
+    const auto prepared = std::exchange(hooks_.before_first_write, {})();
+    if (stop_.stop_requested()) throw Stopped();
+    if (!prepared) throw CopyError{prepared.error().detail, false};
+    refresh_metadata();
+}
+
+void Copier::copy_records() {
+    if (state_.options.follow) select_topics();
+    prepare_to_write();
+
     store_.open();
     create_topics(state_, store_);
     resume_partitions(state_, store_);
@@ -312,10 +328,9 @@ void Copier::verify() {
     with_retries([this] { verify_topics(state_); });
     for (const auto& [name, topic] : state_.topics)
         if (topic.verification == api::Verification::differs)
-            throw CopyError{fmt::format("The verification of topic {} failed: {}. Delete the topic on the "
-                                        "target, and run the copy again.",
-                                        name, topic.detail),
-                            false};
+            throw CopyError{
+                fmt::format("The verification of topic {} failed: {}. {}", name, topic.detail, start_over),
+                false};
 }
 
 void Copier::clean_up_after_stop() {
@@ -365,9 +380,8 @@ api::CopyProgress Copier::progress() {
 
 api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
                        const api::CopyOptions& options, const std::stop_token& stop,
-                       const ProgressCallback& on_progress, const TargetCheck& check_target,
-                       MaskSettings masking) {
-    return Copier(std::move(source), std::move(target), options, stop, on_progress, check_target,
+                       const ProgressCallback& on_progress, CopyHooks hooks, MaskSettings masking) {
+    return Copier(std::move(source), std::move(target), options, stop, on_progress, std::move(hooks),
                   std::move(masking))
         .run();
 }

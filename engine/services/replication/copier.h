@@ -11,13 +11,20 @@
 
 namespace replication {
 
+/// The copy calls these on its own thread. An error ends the copy, which then fails with it.
+struct CopyHooks {
+    /// Optional. It is called once per second.
+    std::function<base::Result<>()> check_target;
+    /// Optional. It is called once, when all checks have passed and the target is still unchanged.
+    std::function<base::Result<>()> before_first_write;
+};
+
 /// Blocks until the copy has finished, failed or been stopped, and returns the final progress. `on_progress`
 /// is called on the calling thread a few times per second. Any thread that may block.
-/// `check_target`, if set, is called there once per second. Its error stops the copy, which then fails with
-/// it. `masking` is required if `options` replaces fields.
+/// `masking` is required if `options` replaces fields.
 api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
                        const api::CopyOptions& options, const std::stop_token& stop,
-                       const std::function<void(const api::CopyProgress&)>& on_progress,
-                       const std::function<base::Result<>()>& check_target = {}, MaskSettings masking = {});
+                       const std::function<void(const api::CopyProgress&)>& on_progress, CopyHooks hooks = {},
+                       MaskSettings masking = {});
 
 } // namespace replication

@@ -10,6 +10,11 @@
 
 namespace replication {
 
+/// The next step if a topic's copy cannot continue. The target may hold the only copy of its records.
+inline constexpr std::string_view start_over =
+    "Leave the topic out, or copy it to another cluster. Delete the topic on the target only if nobody needs "
+    "its records there, because that cannot be undone.";
+
 struct PartitionCopy {
     Checkpoint checkpoint;
     std::int64_t end = -1;    ///< The source offset to reach; -1 until it is known. It grows with `follow`.

@@ -60,6 +60,8 @@ std::optional<records::RecordView> RecordFilter::filter(const PartitionRef& part
         leave_out(partition, record.offset, masked->refusal);
         return std::nullopt;
     }
+
+    has_accepted_record_ = true;
     if (masked->has_masked_field) masked_topics_.insert(partition.topic);
     const bool is_copying = state_.progress.phase != api::CopyPhase::planning;
     if (is_copying && masked->has_plain_key)
@@ -107,7 +109,9 @@ void RecordFilter::leave_out(const PartitionRef& partition, std::int64_t offset,
 }
 
 void RecordFilter::check_masks() {
-    if (!masker_ || masker_->unmatched().empty()) return;
+    const auto has_passed = [this] { return masker_->unmatched().empty() && has_accepted_record_; };
+    if (!masker_ || has_passed()) return;
+
     const std::vector<PartitionRef> partitions = state_.locate_all(state_.source);
     const auto starts = state_.source.list_offsets(partitions, Cluster::Offset::log_start);
     const auto ends = state_.source.list_offsets(partitions, Cluster::Offset::last_stable);
@@ -120,8 +124,10 @@ void RecordFilter::check_masks() {
     callbacks.consume = [](std::size_t, const std::vector<FetchedBatch>& batches) { return batches.size(); };
     const auto reader = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks),
                                        Throttle(state_.options.max_bytes_per_second));
-    state_.loop().run_until([&] { return reader->done() || masker_->unmatched().empty(); });
-    if (masker_->unmatched().empty()) return;
+    state_.loop().run_until([&] { return reader->done() || has_passed(); });
+    if (has_passed()) return;
+    if (masker_->unmatched().empty())
+        throw CopyError{"Every record would be left out, so nothing was copied." + first_refusal_, false};
 
     std::vector<std::string> unmatched;
     bool has_kept_field = false;
@@ -139,6 +145,18 @@ void RecordFilter::check_masks() {
         false};
 }
 
+void RecordFilter::check_any_copied() const {
+    std::int64_t copied = 0, skipped = 0;
+    for (const auto& [name, topic] : state_.topics) {
+        copied += topic.records;
+        skipped += topic.skipped;
+    }
+
+    if (skipped > 0 && copied == 0 && !state_.progress.resumed)
+        throw CopyError{"Every record was left out, so the copy is empty. The warnings name the causes.",
+                        false};
+}
+
 /// The warnings are added directly, because they must not be lost to the limit of CopyState::warn().
 void RecordFilter::summarize() {
     std::vector<std::string> unmasked;
@@ -147,6 +165,11 @@ void RecordFilter::summarize() {
             state_.progress.warnings.push_back(fmt::format("{} record{} of {} {} left out.", topic.skipped,
                                                            topic.skipped == 1 ? "" : "s", name,
                                                            topic.skipped == 1 ? "was" : "were"));
+        if (masker_ && topic.skipped > 0 && topic.compacted)
+            state_.progress.warnings.push_back(
+                fmt::format("Topic {} is compacted. If the latest record of a key was left out, an older "
+                            "value of that key is now current on the target, or the key is missing.",
+                            name));
         if (key_kinds_[name].short_text && !key_kinds_[name].other)
             state_.progress.warnings.push_back(
                 fmt::format("The keys of {} have 4 or 8 bytes, and were masked as text. If they are "

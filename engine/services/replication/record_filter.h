@@ -16,8 +16,11 @@ public:
     RecordFilter(const RecordFilter&) = delete;
     RecordFilter& operator=(const RecordFilter&) = delete;
 
-    /// Reads the source until every mask has matched a field. Throws CopyError if one matches none.
+    /// Reads the source until every mask has matched a field, and a record can be copied. Throws CopyError if
+    /// it ends before that.
     void check_masks();
+    /// Throws CopyError if records were left out, and neither this run nor an earlier one has copied any.
+    void check_any_copied() const;
     /// Warns of what was left out, and of the topics in which nothing was masked.
     void summarize();
 
@@ -41,6 +44,7 @@ private:
     std::map<std::string, KeyKinds> key_kinds_;
     std::map<std::string, std::int64_t> counted_to_; ///< By partition, because a batch can be read again.
     std::string first_refusal_;                      ///< During check_masks().
+    bool has_accepted_record_ = false;
 };
 
 } // namespace replication

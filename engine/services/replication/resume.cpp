@@ -20,9 +20,6 @@
 namespace replication {
 namespace {
 
-constexpr std::string_view start_over =
-    "Delete the topic on the target to copy it again, or leave it out of the copy.";
-
 /// Returns whether the partition has a checkpoint.
 bool accept_outcome(ResumeSearch::Outcome outcome, const PartitionRef& partition) {
     using Outcome = ResumeSearch::Outcome;
@@ -181,9 +178,8 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             throw CopyError{
                 fmt::format(
                     "Cannot copy all of topic {}: an earlier copy took only its newest records, and older "
-                    "ones cannot be inserted before them. Delete the topic on the target to copy all "
-                    "records, or use --newest again to add only the new ones.",
-                    name),
+                    "ones cannot be inserted before them. With --newest, only new records are added. {}",
+                    name, start_over),
                 false};
         if (copy.end < 0 && !state.options.follow && stable[i] < high_watermarks[i])
             state.warn(fmt::format("Partition {} has an open transaction at offset {}. Run the copy again "
