@@ -12,6 +12,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/records/copy_reporter.h"
 #include "app/ctl/table.h"
 #include "base/log.h"
 #include "session/local/cluster_deletion.h"
@@ -38,24 +39,24 @@ struct ClonedRecords {
 };
 
 base::Result<ClonedRecords> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
-                                                api::CopyOptions options, ProgressLine& line) {
+                                                api::CopyOptions options) {
     if (options.newest_records > 0) options.topic_patterns = {".*"};
     options.verify = false;
-    const auto records_of = [](const api::CopyProgress& progress) {
-        ClonedRecords records;
-        for (const api::TopicCopyProgress& topic : progress.topics) {
-            records.copied += topic.records;
-            records.left_out += topic.skipped;
-        }
-        return records;
+
+    CopyReporter reporter;
+    std::stop_source stop;
+    const auto on_progress = [&](const api::CopyProgress& progress) {
+        if (is_copy_interrupted()) stop.request_stop();
+        reporter.update(progress);
     };
     const api::CopyProgress end =
-        app::copy_cluster(source, {data_dir, {}}, options, {}, [&](const api::CopyProgress& progress) {
-            line.update(fmt::format("Copying records: {}", records_of(progress).copied));
-        });
+        app::copy_cluster(source, {data_dir, {}}, options, stop.get_token(), on_progress);
+    reporter.update(end);
     if (end.phase != api::CopyPhase::finished) return base::Error(base::ErrorCategory::other, end.failure);
-    for (const std::string& warning : end.warnings) std::cerr << "Warning: " << printable(warning) << '\n';
-    return records_of(end);
+
+    ClonedRecords records{.copied = copied_records(end)};
+    for (const api::TopicCopyProgress& topic : end.topics) records.left_out += topic.skipped;
+    return records;
 }
 
 /// Fails if records are in an offline partition, for which the copy would wait for minutes.
@@ -84,12 +85,15 @@ base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
     local::EmbeddedOptions options;
     options.document = file;
     options.data_dir = local::default_data_dir(file);
-    ProgressLine line;
-    line.update("Creating the cluster");
+
+    std::optional<ProgressLine> line(std::in_place);
+    line->update("Creating the cluster");
     ClusterRunner runner(layout, options);
     if (const auto started = runner.execute(api::StartCluster{}); !started) return started.error();
+    line.reset();
+
     if (copy.newest_records == 0 && !copy.schemas) return ClonedRecords();
-    return copy_newest_records(source, options.data_dir.string(), copy, line);
+    return copy_newest_records(source, options.data_dir.string(), copy);
 }
 
 int clone_cluster(const Invocation& call) {
@@ -122,6 +126,9 @@ int clone_cluster(const Invocation& call) {
     const api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
     for (const std::string& warning : dump->warnings) std::cerr << "Warning: " << printable(warning) << '\n';
     for (const std::string& note : clone.notes) std::cerr << "Note: " << printable(note) << '\n';
+
+    // A clone cannot be resumed, so an interrupted one is removed.
+    catch_copy_interrupt(SecondInterrupt::is_ignored);
     const bool is_folder_new = std::filesystem::create_directories(file.parent_path(), error);
     if (const auto saved = local::save_cluster_document(file, clone.document); !saved)
         return report_failure(saved.error().detail);
@@ -133,12 +140,12 @@ int clone_cluster(const Invocation& call) {
     copy.masks = call.values("--mask");
     copy.kept_fields = call.values("--keep");
     const auto copied = populate_clone(file, *clone.document.layout, *source, copy);
-    if (!copied) {
+    if (!copied || is_copy_interrupted()) {
+        const std::string cause = is_copy_interrupted() ? "Interrupted." : printable(copied.error().detail);
         const bool removed = local::delete_cluster_files(file, data_dir).has_value();
         if (is_folder_new) std::filesystem::remove(file.parent_path(), error);
-        return report_failure(
-            printable(copied.error().detail) +
-            (removed ? " No clone was created." : " Delete the incomplete clone before you try again."));
+        return report_failure(cause + (removed ? " No clone was created."
+                                               : " Delete the incomplete clone before you try again."));
     }
 
     const std::string left_out =

@@ -2,7 +2,6 @@
 
 #include "api/commands/metadata_commands.h"
 #include "app/cluster_copy.h"
-#include "app/crash_handler.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/cleanup_process.h"
@@ -10,15 +9,13 @@
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
-#include "app/ctl/progress.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/records/copy_reporter.h"
 #include "app/ctl/table.h"
 #include "services/replication/selection.h"
 
-#include <atomic>
 #include <boost/json.hpp>
 #include <cmath>
-#include <csignal>
 #include <fmt/format.h>
 
 namespace ctl {
@@ -32,88 +29,6 @@ using CopyClock = std::chrono::steady_clock;
 constexpr const char* copy_phase_names[] = {"planning",  "copying",  "following", "groups",
                                             "verifying", "finished", "stopped",   "failed"};
 constexpr const char* verification_names[] = {"pending", "matches", "differs", "skipped"};
-
-std::atomic<bool> copy_interrupted{false};
-
-/// A second SIGINT or SIGTERM terminates the program, which is also safe.
-void catch_copy_interrupt() {
-    struct sigaction action{};
-    action.sa_handler = [](int) { copy_interrupted = true; };
-    action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
-    for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
-    // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
-    action.sa_flags = SA_RESTART;
-    if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
-}
-
-std::string time_left_text(double seconds) {
-    if (seconds >= 2 * 3600) return fmt::format("{:.1f} h", seconds / 3600);
-    return seconds >= 120 ? fmt::format("{:.0f} min", seconds / 60)
-                          : fmt::format("{:.0f} s", std::ceil(seconds));
-}
-
-std::int64_t copied_records(const api::CopyProgress& progress) {
-    std::int64_t records = 0;
-    for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
-    return records;
-}
-
-/// Shows the progress line, and each warning and retried error once, on standard error.
-class CopyReporter {
-public:
-    void update(const api::CopyProgress& progress) {
-        for (; warnings_shown_ < progress.warnings.size(); ++warnings_shown_)
-            note("Warning: " + progress.warnings[warnings_shown_]);
-        if (std::exchange(retrying_, progress.retrying) != retrying_ && !retrying_.empty())
-            note("Retrying: " + retrying_);
-        if (!line_) line_.emplace();
-        line_->update(text_of(progress));
-    }
-
-private:
-    void note(const std::string& text) {
-        line_.reset();
-        report_done(printable(text));
-    }
-
-    std::string text_of(const api::CopyProgress& progress) {
-        double total = 0, done = 0;
-        for (const api::TopicCopyProgress& topic : progress.topics) {
-            total += static_cast<double>(topic.offsets_total);
-            done += static_cast<double>(topic.offsets_done);
-        }
-        const std::string amount =
-            fmt::format("{}, {}, {}/s", pluralize(copied_records(progress), "record"),
-                        size_text(static_cast<double>(progress.bytes)), size_text(progress.bytes_per_second));
-        switch (progress.phase) {
-        case CopyPhase::planning:
-            return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")
-                                        : "Preparing the topics";
-        case CopyPhase::copying: {
-            if (!first_sample_) first_sample_.emplace(CopyClock::now(), done);
-            const double elapsed =
-                             std::chrono::duration<double>(CopyClock::now() - first_sample_->first).count(),
-                         advanced = done - first_sample_->second;
-            return fmt::format(
-                "Copying: {:.0f}%, {}{}", total > 0 ? std::floor(100 * done / total) : 100, amount,
-                advanced > 0 ? ", ETA " + time_left_text((total - done) * elapsed / advanced) : "");
-        }
-        case CopyPhase::following:
-            return fmt::format("Following: lag {:.0f}, {}", total - done, amount);
-        case CopyPhase::groups:
-            return "Translating group offsets";
-        case CopyPhase::verifying:
-            return "Verifying counts and checksums";
-        default:
-            return {};
-        }
-    }
-
-    std::optional<ProgressLine> line_;
-    std::size_t warnings_shown_ = 0;
-    std::string retrying_;
-    std::optional<std::pair<CopyClock::time_point, double>> first_sample_;
-};
 
 boost::json::value copy_summary_json(const api::CopyProgress& progress, double seconds) {
     boost::json::array topics;
@@ -221,14 +136,14 @@ int copy_topics(const Invocation& call) {
     if (options->schemas)
         continue_in_child_process(); // A subject must not stay in IMPORT mode.
     else
-        catch_copy_interrupt();
+        catch_copy_interrupt(SecondInterrupt::terminates);
     const auto started = CopyClock::now();
     api::CopyProgress result;
     {
         CopyReporter reporter;
         std::stop_source stop;
         const auto on_progress = [&](const api::CopyProgress& progress) {
-            if (copy_interrupted || is_cleanup_requested()) stop.request_stop();
+            if (is_copy_interrupted() || is_cleanup_requested()) stop.request_stop();
             reporter.update(progress);
         };
         result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);
