@@ -188,6 +188,7 @@ class WithCluster(ContextTest):
                 ('consume live -g skipped -n 1', '1 group', 'skipped'),
                 ('config set topic live unclean.leader.election.enable=true min.insync.replicas=1', '2 configs', 'live'),
                 ('topic alter live -c index.interval.bytes=8192 --partitions 4', '4 partitions', 'live'),
+                ('topic create new __transaction_state:1:1', '1 internal topic', '__transaction_state'),
                 ('topic rm live seen', '2 topics', 'live --confirm seen'),
                 ('acl deny --principal * --operation all --topic *', '1 ACL', "'User:*'"),
                 ('quota set --user alice producer_byte_rate=1', '1 quota', 'alice'),
@@ -234,7 +235,7 @@ class WithCluster(ContextTest):
     def test_status_shows_racks_the_quorum_and_the_age_of_the_data(self):
         self.add()
         self.assertRegex(self.ctl('status --context remote').stdout,
-                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
+                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nAccess: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
         status = self.json('status --context remote')
         self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
         self.assertIn('age_ms', status['external']['data'][0])

@@ -245,6 +245,11 @@ int topic_create(const Invocation& call) {
     }
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
+    Impacts impacts;
+    for (const api::CreateTopic& topic : topics) impacts.push_back(topic.impact());
+    if (!confirm_in_production(call, impacts)) return exit_failed;
+
     for (const api::CreateTopic& topic : topics) {
         const auto created = cluster.request(topic);
         const bool existed = !created && created.error().code == ErrorCode::topic_already_exists;

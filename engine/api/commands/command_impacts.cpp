@@ -5,11 +5,17 @@
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/record_commands.h"
+#include "api/commands/topic_commands.h"
 
 #include <algorithm>
 
 namespace api {
 namespace {
+
+/// By convention, Kafka and services such as a schema registry keep their state in such topics.
+bool has_internal_name(const std::string& topic) {
+    return topic.starts_with('_');
+}
 
 Impact acl_impact(Risk risk, const std::vector<Acl>& acls) {
     Impact result = destructive(risk, acls.size());
@@ -27,6 +33,11 @@ bool reads_seed_file(const ApplyResources& command) {
 }
 
 } // namespace
+
+Impact CreateTopic::impact() const {
+    if (has_internal_name(name)) return destructive(Risk::create_internal_topics, 1, {name});
+    return {Effect::changes};
+}
 
 Impact AddAcls::impact() const {
     return acl_impact(Risk::add_acls, acls);
@@ -81,8 +92,7 @@ Impact ElectLeaders::impact() const {
 }
 
 Impact ProduceRecord::impact() const {
-    if (value && repeat <= 1 && !topic.starts_with('_')) return {Effect::changes};
-    // By convention, services such as a schema registry keep their state in topics that start with "_".
+    if (value && repeat <= 1 && !has_internal_name(topic)) return {Effect::changes};
     return destructive(Risk::write_records, static_cast<std::size_t>(repeat), {topic});
 }
 

@@ -35,6 +35,10 @@ std::string impact_text(const Impact& impact) {
     switch (impact.risk) {
     case Risk::unspecified:
         break;
+    case Risk::create_internal_topics:
+        return fmt::format(
+            "This creates {}. Kafka or a service may then keep its state there, with these settings.",
+            counted("internal topic"));
     case Risk::delete_topics:
         return fmt::format("This deletes {} with all records.", counted("topic"));
     case Risk::truncate_partitions:
@@ -84,6 +88,8 @@ std::string impact_text(const Impact& impact) {
     case Risk::alter_users:
         return fmt::format("This changes the credentials of {}. Any earlier password stops working.",
                            counted("user"));
+    case Risk::delete_users:
+        return fmt::format("This deletes {}, whose clients can no longer log in.", counted("user"));
     case Risk::delete_schemas:
         return fmt::format("This deletes schemas of {}. Records that use them can become unreadable.",
                            counted("subject"));
@@ -97,6 +103,8 @@ std::string impact_text(const Impact& impact) {
         return fmt::format("This runs {} that cannot be undone.", counted("SQL statement"));
     case Risk::apply_changes:
         return fmt::format("This applies {} that can delete data or lock clients out.", counted("change"));
+    case Risk::copy_subjects:
+        return fmt::format("This copies {} into the schema registry.", counted("subject"));
     case Risk::copy_topics:
         return fmt::format("This copies {} into the cluster, with any selected offsets, ACLs and schemas.",
                            counted("topic"));

@@ -22,6 +22,7 @@ enum class Effect {
 /// Selects the sentence of a confirmation. Impact::count counts the last word, unless a comment names a unit.
 enum class Risk {
     unspecified,
+    create_internal_topics,
     delete_topics,
     truncate_partitions,
     add_partitions, ///< Counts the partitions that the topic will have.
@@ -38,11 +39,13 @@ enum class Risk {
     remove_acls,
     alter_quotas,
     alter_users,
+    delete_users,
     delete_schemas, ///< Counts subjects.
     alter_registry_settings,
     alter_connectors,
     run_statements,
     apply_changes,
+    copy_subjects,
     copy_topics,
 };
 

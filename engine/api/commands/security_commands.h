@@ -84,7 +84,7 @@ struct SetUser {
 struct RemoveUser {
     std::string name;
 
-    Impact impact() const { return destructive(Risk::alter_users, 1, {name}); }
+    Impact impact() const { return destructive(Risk::delete_users, 1, {name}); }
 };
 
 /// Response: CertificatesResponse.

@@ -8,11 +8,12 @@
 namespace api {
 
 struct CreateTopic {
-    static constexpr Effect effect = Effect::changes;
     std::string name;
     std::int32_t partitions = 1;
     std::int16_t replication_factor = -1; ///< -1 uses default.replication.factor.
     std::map<std::string, std::string> configs;
+
+    Impact impact() const;
 };
 struct DeleteTopic {
     std::string name;

@@ -22,6 +22,10 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
     switch (impact.risk) {
     case api::Risk::unspecified:
         break;
+    case api::Risk::create_internal_topics:
+        return tr("This creates %Ln internal topic(s). Kafka or a service may then keep its state there, "
+                  "with these settings.",
+                  nullptr, count);
     case api::Risk::delete_topics:
         return tr("This deletes %Ln topic(s) with all records.", nullptr, count);
     case api::Risk::truncate_partitions:
@@ -71,6 +75,8 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
     case api::Risk::alter_users:
         return tr("This changes the credentials of %Ln user(s). Any earlier password stops working.", nullptr,
                   count);
+    case api::Risk::delete_users:
+        return tr("This deletes %Ln user(s), whose clients can no longer log in.", nullptr, count);
     case api::Risk::delete_schemas:
         return tr("This deletes schemas of %Ln subject(s). Records that use them can become unreadable.",
                   nullptr, count);
@@ -85,6 +91,8 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
         return tr("This runs %Ln SQL statement(s) that cannot be undone.", nullptr, count);
     case api::Risk::apply_changes:
         return tr("This applies %Ln change(s) that can delete data or lock clients out.", nullptr, count);
+    case api::Risk::copy_subjects:
+        return tr("This copies %Ln subject(s) into the schema registry.", nullptr, count);
     case api::Risk::copy_topics:
         return tr("This copies %Ln topic(s) into the cluster, with any selected offsets, ACLs and schemas.",
                   nullptr, count);
