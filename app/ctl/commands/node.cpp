@@ -149,7 +149,7 @@ int firewall_set(const Invocation& call) {
         api::SetNetworkRules{call.arguments},
         call.arguments.empty()
             ? "The firewall now allows no clients."
-            : fmt::format("The firewall now allows only {}.", fmt::join(call.arguments, ", ")));
+            : fmt::format("The firewall now allows clients from {}.", fmt::join(call.arguments, ", ")));
 }
 
 int firewall_clear(const Invocation& call) {

@@ -92,7 +92,7 @@ std::string total_text(const GeneratorStats& stats) {
     return fmt::format("{} written, {} failed   {} read, {} twice, {} missing{}\n",
                        pluralize(written.done, "record"), written.failed, read.done, read.again, read.missing,
                        read.done > 0 && read.done + read.missing < written.done
-                           ? " (the rest was produced while no consumer was running)"
+                           ? " (the rest was produced before the consumers joined or after their last fetch)"
                            : "");
 }
 
