@@ -216,7 +216,8 @@ class Starting(DocumentTest):
         self.write('seed.jsonl', '1\n' * 100_000)
         self.write('a.json', {'name': 'a', 'preset': 'single', 'topics': [{'name': 'a', 'seed': 'seed.jsonl'}],
                               'acls': [{'principal': 'User:admin', 'cluster': True, 'operations': ['all']}]})
-        address = self.ctl('run', '--preset', 'single', '--', 'printenv', 'KAFKA_BOOTSTRAP_SERVERS').stdout.strip()  # The next run gets it too.
+        previous = self.ctl('run', '--preset', 'single', '--', 'printenv', 'KAFKA_BOOTSTRAP_SERVERS').stdout
+        address = f'127.{int(previous.split(".")[1]) + 1}.1.1:9092'  # The next run gets the next range.
         with (subprocess.Popen([CTL, 'run', '--file', self.folder / 'a.json'], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL),
               first_connection(address) as connection):
             self.assertEqual(connection.response_fields('DescribeUserScramCredentials', 0, 'error_code'), [31])  # CLUSTER_AUTHORIZATION_FAILED
