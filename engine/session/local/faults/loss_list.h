@@ -1,7 +1,7 @@
 #pragma once
 // `losses.json` in a cluster's data folder. It stores each partition's committed offset at the time of a
-// power loss, and the losses that the user has not dismissed. The first leaders after a restart are checked
-// against it. Any thread; reads and writes a file.
+// power loss or a lost volume, and the losses that the user has not dismissed. The first leaders after a
+// restart are checked against it. Any thread; reads and writes a file.
 
 #include "api/rows/rows.h"
 #include "kafka/storage/disk/disk.h"

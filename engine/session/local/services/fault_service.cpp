@@ -18,14 +18,25 @@ void FaultService::add_node_commands(router::CommandRouter& router) {
 
 void FaultService::register_commands(router::CommandRouter& router) {
     add_node_commands<api::KillNode, api::StopNode, api::StartNode, api::FreezeNode, api::ThawNode,
-                      api::CutAz, api::HealAz, api::SetLink, api::SetDisk, api::LiftFault, api::LiftAllFaults,
-                      api::LoseVolume>(router);
+                      api::CutAz, api::HealAz, api::SetLink, api::SetDisk, api::LiftFault,
+                      api::LiftAllFaults>(router);
     const router::Precondition running = cluster_.when_running();
-    router.add<api::LosePower>(running, [this](api::RequestId request_id, const api::LosePower& command) {
-        store_losses(); // Afterwards, there may be no node left that knows the committed offsets.
-        power_was_cut_ = true;
-        nodes_->handle(request_id, command);
-    });
+
+    // Afterwards, there may be no node left that knows the committed offsets.
+    const auto lose_data = [this](api::RequestId request_id, const auto& command) {
+        store_losses();
+        may_have_lost_data_ = true;
+
+        // The nodes report commits until they are down.
+        const auto finish = [this, request_id](api::ResponseBody body) {
+            store_losses();
+            cluster_.responder.respond(request_id, std::move(body));
+        };
+        nodes_->handle(cluster_.responder.request_with_callback(finish), command);
+    };
+    router.add<api::LosePower>(running, lose_data);
+    router.add<api::LoseVolume>(running, lose_data);
+
     router.add_immediate<api::DismissLosses>(running, [this](const api::DismissLosses&) {
         cluster_.state.dismiss_losses();
         store_losses();
@@ -55,9 +66,9 @@ void FaultService::tick() {
 }
 
 void FaultService::on_stopping() {
-    // Nodes went on reporting commits between the LosePower command and the actual loss of power.
-    if (cluster_.state.losses_changed() || power_was_cut_) store_losses();
-    stores_losses_ = power_was_cut_ = false;
+    // The stop may have interrupted a command that loses data.
+    if (cluster_.state.losses_changed() || may_have_lost_data_) store_losses();
+    stores_losses_ = may_have_lost_data_ = false;
 }
 
 void FaultService::stop() {

@@ -34,8 +34,8 @@ private:
     ClusterContext& cluster_;
     capture::RequestCapture& request_capture_;
     std::optional<NodeCommands> nodes_;
-    bool stores_losses_ = false; ///< The data folder is open and is not temporary.
-    bool power_was_cut_ = false; ///< Since the cluster started.
+    bool stores_losses_ = false;      ///< The data folder is open and is not temporary.
+    bool may_have_lost_data_ = false; ///< Since the cluster started.
 };
 
 } // namespace local
