@@ -122,11 +122,12 @@ int print_acls(const Invocation& call, const std::vector<Acl>& acls) {
 struct AclFilter {
     std::optional<api::ResourcePattern> resource;
     std::optional<api::Operation> operation;
-    std::optional<std::string> principal, host;
+    std::optional<std::string> principal, host, permission;
 
     bool matches(const Acl& acl) const {
         return (!resource || *resource == acl.resource) && (!operation || *operation == acl.operation) &&
-               (!principal || *principal == acl.principal) && (!host || *host == acl.host);
+               (!principal || *principal == acl.principal) && (!host || *host == acl.host) &&
+               (!permission || *permission == acl_permission_name(acl));
     }
 };
 
@@ -144,6 +145,12 @@ std::optional<AclFilter> acl_filter_of(const Invocation& call) {
     if (!operations->empty()) filter.operation = operations->front();
     if (const auto principal = call.value("--principal")) filter.principal = qualified_principal(*principal);
     filter.host = call.value("--host");
+
+    filter.permission = call.value("--permission");
+    if (filter.permission && filter.permission != "allow" && filter.permission != "deny") {
+        usage_error("--permission must be allow or deny.");
+        return std::nullopt;
+    }
     return filter;
 }
 
@@ -269,15 +276,16 @@ Commands acl_commands() {
     const Option cluster{"--cluster", "", "Cluster resource"};
     const Option prefixed{"--prefixed", "", "Match resource names by prefix"};
     const Option host{"--host", "ADDRESS", "Apply only to this client address"};
+    const Option permission{"--permission", "TYPE", "Match only ACLs of this type: allow or deny"};
     return {
         {section::kafka, "acl allow|deny", "", "Create an ACL that allows or denies an operation", Target::brokers, acl_add,
          {principals, operations, topic, group, transactional_id, cluster, prefixed, host},
          "A topic or group without ACLs is open to all principals (allow.everyone.if.no.acl.found). Once it has an ACL, principals need an ACL that allows them. Deny takes precedence over allow.\n  ripariumctl acl allow --principal bob --operation write --topic orders\n  ripariumctl acl allow --principal bob --operation read --topic orders --group billing"},
         {section::kafka, "acl list", "", "List ACLs, optionally filtered", Target::brokers, acl_list,
-         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, output_option},
+         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission, output_option},
          "  ripariumctl acl ls --principal bob"},
         {section::kafka, "acl remove", "", "Delete the ACLs that match a filter", Target::brokers, acl_remove,
-         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, yes_option, output_option},
+         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission, yes_option, output_option},
          "  ripariumctl acl rm --principal bob --topic orders"},
         {section::kafka, "acl test", "", "Check whether an operation is allowed, and by which ACL", Target::brokers, acl_test,
          {principal, operation, topic, group, transactional_id, cluster,

@@ -1,8 +1,12 @@
 #include "session/local/services/document_service.h"
 
+#include "api/acl_text.h"
 #include "api/analysis/resource_diff.h"
+#include "api/commands/security_commands.h"
 #include "api/documents/pipeline_specs.h"
 #include "base/log.h"
+#include "base/process/shell.h"
+#include "base/text.h"
 #include "kafka/broker/broker.h"
 #include "kafka/metadata/configs/config_definition.h"
 #include "session/local/faults/replaced_quotas.h"
@@ -16,25 +20,83 @@ namespace local {
 
 namespace {
 
-void log_applied_plan(const api::PlanResponse& plan, const std::filesystem::path& document) {
+void warn_of_undeclared(api::ResourceType type, const std::string& name, const std::string& advice) {
+    base::log::warn("cluster", "The {} {:?} is still in effect, but the cluster file does not declare it. {}",
+                    api::resource_type_name(type), name, advice);
+}
+
+/// `options` selects the cluster.
+std::string acl_removal_advice(const api::Acl& acl, const std::string& options) {
+    using enum api::ResourceKind;
+    const std::string name = base::shell_quoted(acl.resource.name);
+    const std::map<api::ResourceKind, std::string> resources{{topic, "--topic " + name},
+                                                             {group, "--group " + name},
+                                                             {transactional_id, "--transactional-id " + name},
+                                                             {cluster, "--cluster"}};
+    const auto resource = resources.find(acl.resource.kind);
+    if (resource == resources.end()) return "Remove it with kafka-acls.sh.";
+
+    return fmt::format("To remove it, run: ripariumctl acl remove {} --permission {} --principal {} "
+                       "--operation {} {}{} --host {}",
+                       options, acl.allow ? "allow" : "deny", base::shell_quoted(acl.principal),
+                       base::lower_case(api::kafka_name(acl.operation)), resource->second,
+                       acl.resource.pattern == api::PatternKind::prefixed ? " --prefixed" : "",
+                       base::shell_quoted(acl.host));
+}
+
+/// `acls` are those of the cluster, because a plan has only their descriptions.
+void log_applied_plan(const api::PlanResponse& plan, const std::vector<api::Acl>& acls,
+                      const ClusterContext& cluster, bool is_restart) {
+    using Action = api::ResourceChange::Action;
+    const std::string options = "-d " + base::shell_quoted(cluster.data_dir.path().string());
+    std::map<std::string, std::string> acl_advice;
+    for (const api::Acl& acl : acls) acl_advice[api::acl_description(acl)] = acl_removal_advice(acl, options);
+
     int applied = 0;
-    std::string undeclared;
-    for (const api::ResourceChange& change : plan.changes)
-        if (change.action != api::ResourceChange::Action::keep)
+    for (const api::ResourceChange& change : plan.changes) {
+        const bool is_acl = change.type == api::ResourceType::acl;
+        if (change.action != Action::keep)
             ++applied;
         else if (!change.note.empty())
             base::log::warn("cluster", "{}", change.note);
-        else if (change.type == api::ResourceType::user || change.type == api::ResourceType::acl)
-            undeclared += fmt::format("{}{} {:?}", undeclared.empty() ? "" : ", ",
-                                      api::resource_type_name(change.type), change.name);
-    if (!undeclared.empty())
-        base::log::warn("cluster",
-                        "These are still in effect, but the cluster file does not declare them: {}. "
-                        "'ripariumctl apply -f {} --prune' deletes all that is undeclared, including topics. "
-                        "Preview it with --dry-run.",
-                        undeclared, document.string());
+        else if (is_acl)
+            warn_of_undeclared(change.type, change.name, acl_advice[change.name]);
+        else if (change.type == api::ResourceType::user)
+            warn_of_undeclared(change.type, change.name,
+                               fmt::format("To remove it, run: ripariumctl user remove {} {}", options,
+                                           base::shell_quoted(change.name)));
+
+        if (is_restart && is_acl && change.action == Action::create)
+            base::log::warn("cluster",
+                            "This start creates the ACL {:?}, which the cluster file declares. If it was "
+                            "removed on purpose, delete it from the file too. {}",
+                            change.name, acl_advice[change.name]);
+    }
+
     if (applied > 0)
-        base::log::info("cluster", "resources created or updated from {}: {}", document.string(), applied);
+        base::log::info("cluster", "resources created or updated from {}: {}",
+                        cluster.options.document.string(), applied);
+}
+
+/// The file may undo a revocation. REQUIRES: the unchanged passwords were dropped.
+void warn_of_restored_passwords(const std::vector<api::UserSpec>& users,
+                                const ClusterStateAggregator& state) {
+    for (const api::UserSpec& user : users) {
+        if (!user.password) continue;
+
+        if (state.scram_credentials(user.name).empty())
+            base::log::warn(
+                "cluster",
+                "This start creates the user {:?} with the password in ${}, as the cluster file declares. If "
+                "the user was removed on purpose, delete it from the file and remove it again.",
+                user.name, user.password_env);
+        else
+            base::log::warn("cluster",
+                            "This start replaces the password of the user {:?} with the one in ${}, as the "
+                            "cluster file declares. If that is an old password, it works again: put the new "
+                            "one in the variable and restart.",
+                            user.name, user.password_env);
+    }
 }
 
 /// A plan lists undeclared users, but not the other credentials of a declared one.
@@ -142,6 +204,10 @@ base::Result<> DocumentService::prepare() {
     auto document = load_cluster_document(path);
     if (!document) return document.error();
     resources_ = std::move(document->resources);
+
+    const auto stored_id = cluster_.data_dir.cluster_id();
+    is_restart_ = stored_id && stored_id->has_value();
+
     // Without the declared policies, every IAM client would be the account root.
     if (declares_iam(resources_) && !cluster_.options.applies_iam_section)
         return base::Error(base::ErrorCategory::not_supported,
@@ -173,6 +239,7 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     if (auto& users = command.resources.users) {
         warn_of_undeclared_credentials(*users, cluster_.state);
         drop_unchanged_passwords(*users, cluster_.state);
+        if (is_restart_) warn_of_restored_passwords(*users, cluster_.state);
     }
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
@@ -184,10 +251,24 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     const bool controls_access = command.resources.users || command.resources.acls;
     const auto finish = [this, admit_clients, controls_access](const api::ResponseBody& body) {
         if (const auto* failed = body.get_if<api::Failed>()) return admit_clients(base::Error(*failed));
-        if (const auto* plan = body.get_if<api::PlanResponse>(); plan && !cluster_.options.document.empty())
-            log_applied_plan(*plan, cluster_.options.document);
-        if (!controls_access) return admit_clients({});
-        std::make_shared<MetadataBarrier>(cluster_, admit_clients)->poll();
+
+        api::PlanResponse plan;
+        if (const auto* applied = body.get_if<api::PlanResponse>();
+            applied && !cluster_.options.document.empty())
+            plan = *applied;
+        const auto log_and_admit = [this, plan, admit_clients](const api::ResponseBody& described) {
+            const auto* listed = described.get_if<api::AclsResponse>();
+            log_applied_plan(plan, listed ? listed->acls : std::vector<api::Acl>(), cluster_, is_restart_);
+            admit_clients({});
+        };
+        if (!controls_access) return log_and_admit(api::AclsResponse());
+
+        const auto list_acls = [this, admit_clients, log_and_admit](const base::Result<>& loaded) {
+            if (!loaded) return admit_clients(loaded);
+            cluster_.commands.dispatch(cluster_.responder.request_with_callback(log_and_admit),
+                                       api::DescribeAcls{});
+        };
+        std::make_shared<MetadataBarrier>(cluster_, list_acls)->poll();
     };
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(finish), std::move(command));
 }

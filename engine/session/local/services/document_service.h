@@ -25,6 +25,7 @@ public:
 private:
     ClusterContext& cluster_;
     api::ClusterResources resources_; ///< Held from prepare() to apply().
+    bool is_restart_ = false;         ///< The data folder held a cluster before this start.
 };
 
 } // namespace local
