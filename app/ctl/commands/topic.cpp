@@ -82,13 +82,47 @@ std::int64_t count_on_full_volumes(const api::TopicMetadata& topic, const api::R
     });
 }
 
-std::string state_of(const api::TopicMetadata& topic, const api::RowStore& rows) {
+/// Returns nullopt if the topic's configuration cannot be read.
+std::optional<std::int32_t> fetch_min_isr(BlockingSession& cluster, const std::string& topic) {
+    const auto row = cluster.rows().partitions.find({topic, 0});
+    if (row != cluster.rows().partitions.end() && row->second.min_insync_replicas)
+        return row->second.min_insync_replicas;
+
+    const auto configs =
+        cluster.request<api::ConfigResponse>(api::DescribeConfig{{api::ConfigResource::topic, topic}});
+    if (!configs) return std::nullopt;
+    for (const api::ConfigEntry& entry : configs->entries)
+        if (entry.name == "min.insync.replicas" && entry.value) return std::atoi(entry.value->c_str());
+    return std::nullopt;
+}
+
+/// Returns nullopt if the minimum is unknown. It is requested only for a topic with a shrunken ISR.
+std::optional<std::int64_t> count_under_min_isr(const api::TopicMetadata& topic, BlockingSession& cluster) {
+    const auto has_shrunk = [](const api::PartitionMetadata& it) {
+        return it.leader >= 0 && it.isr.size() < it.replicas.size();
+    };
+    if (std::ranges::none_of(topic.partitions, has_shrunk)) return 0;
+
+    const auto min_isr = fetch_min_isr(cluster, topic.name);
+    if (!min_isr) return std::nullopt;
+
+    return std::ranges::count_if(topic.partitions, [&](const api::PartitionMetadata& it) {
+        const api::PartitionRow listed{.replicas = it.replicas, .min_insync_replicas = min_isr};
+        return has_shrunk(it) && std::ssize(it.isr) < api::effective_min_isr(listed);
+    });
+}
+
+std::string state_of(const api::TopicMetadata& topic, BlockingSession& cluster) {
+    const api::RowStore& rows = cluster.rows();
     if (const auto offline = count_partitions(topic, has_no_leader))
         return fmt::format("{} offline", offline);
     if (const auto full = count_on_full_volumes(topic, rows))
         return fmt::format("{} refusing writes (volume full)", full);
+
+    const auto under_min_isr = count_under_min_isr(topic, cluster);
+    if (under_min_isr > 0) return fmt::format("{} under min ISR", *under_min_isr);
     if (const auto behind = count_under_replicated(topic, rows))
-        return fmt::format("{} under-replicated", behind);
+        return fmt::format("{} under-replicated{}", behind, under_min_isr ? "" : " (min ISR not known)");
     return "healthy";
 }
 
@@ -132,7 +166,9 @@ std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const 
     return extents;
 }
 
-json::object json_of(const api::TopicMetadata& topic, const api::RowStore& rows) {
+json::object json_of(const api::TopicMetadata& topic, BlockingSession& cluster) {
+    const auto under_min_isr = count_under_min_isr(topic, cluster);
+    const api::RowStore& rows = cluster.rows();
     return {{"name", topic.name},
             {"id", topic.id.text()},
             {"internal", topic.internal},
@@ -140,6 +176,7 @@ json::object json_of(const api::TopicMetadata& topic, const api::RowStore& rows)
             {"replicas", replicas_of(topic)},
             {"offline", count_partitions(topic, has_no_leader)},
             {"under_replicated", count_under_replicated(topic, rows)},
+            {"under_min_isr", under_min_isr ? json::value(*under_min_isr) : json::value()},
             {"volume_full", count_on_full_volumes(topic, rows)}};
 }
 
@@ -151,7 +188,7 @@ struct TopicDescription {
     bool are_settings_denied = false;
 };
 
-std::string text_of(const TopicDescription& description, const api::RowStore& rows) {
+std::string text_of(const TopicDescription& description, BlockingSession& cluster) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : description.extents) records += extent.end - extent.first;
     std::string out = fmt::format(
@@ -160,7 +197,7 @@ std::string text_of(const TopicDescription& description, const api::RowStore& ro
         pluralize(replicas_of(description.topic), "replica"),
         pluralize(records, "record") +
             (count_partitions(description.topic, has_no_leader) > 0 ? " in online partitions" : ""),
-        state_of(description.topic, rows));
+        state_of(description.topic, cluster));
     for (const api::ConfigEntry& setting : description.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
     Table table{"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "END"};
@@ -182,8 +219,8 @@ std::string text_of(const TopicDescription& description, const api::RowStore& ro
     return out + table.text();
 }
 
-json::object json_of(const TopicDescription& description, const api::RowStore& rows) {
-    json::object out = json_of(description.topic, rows);
+json::object json_of(const TopicDescription& description, BlockingSession& cluster) {
+    json::object out = json_of(description.topic, cluster);
     json::object& settings = out["config"].emplace_object();
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
@@ -215,7 +252,7 @@ int topic_list(const Invocation& call) {
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {
         json::array all;
-        for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic, cluster.rows()));
+        for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic, cluster));
         return print_json(all);
     }
     if (call.has("--names")) {
@@ -228,7 +265,7 @@ int topic_list(const Invocation& call) {
     Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE"};
     for (const api::TopicMetadata& topic : topics)
         table.row({topic.name, std::to_string(topic.partitions.size()), std::to_string(replicas_of(topic)),
-                   state_of(topic, cluster.rows())});
+                   state_of(topic, cluster)});
     return print(table.text());
 }
 
@@ -289,8 +326,8 @@ int topic_describe(const Invocation& call) {
                       [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
         const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered,
                                            is_denied};
-        text += (text.empty() ? "" : "\n") + text_of(description, cluster.rows());
-        all.push_back(json_of(description, cluster.rows()));
+        text += (text.empty() ? "" : "\n") + text_of(description, cluster);
+        all.push_back(json_of(description, cluster));
     }
     return call.wants_json() ? print_json(all) : print(text);
 }
