@@ -32,10 +32,24 @@ bool is_loopback_range(const std::string& source) {
     return source.starts_with("127.") && prefix_bits >= 8;
 }
 
+/// Whether a range contains any loopback address.
+bool overlaps_loopback(const std::string& source) {
+    if (source.find(':') != source.npos) return source.starts_with("::") || source.ends_with("/0");
+
+    const std::size_t slash = source.find('/');
+    const int prefix_bits = slash == source.npos ? 32 : std::atoi(source.c_str() + slash + 1);
+    const int free_bits = 8 - std::clamp(prefix_bits, 0, 8); // Of the first octet.
+    return (std::atoi(source.c_str()) >> free_bits) == (127 >> free_bits);
+}
+
 void apply_firewall(EntryPoint& entry, const AccessFacts& facts, const std::vector<std::uint16_t>& ports) {
     entry.firewall = allowed_sources(facts.firewall, ports);
-    if (entry.firewall && std::ranges::all_of(*entry.firewall, is_loopback_range))
-        entry.reach = ListenerReach::machine;
+    if (!entry.firewall) return;
+
+    // Clients connect to a loopback address from a loopback address.
+    if (entry.reach == ListenerReach::machine && std::ranges::none_of(*entry.firewall, overlaps_loopback))
+        entry.firewall->clear();
+    if (std::ranges::all_of(*entry.firewall, is_loopback_range)) entry.reach = ListenerReach::machine;
 }
 
 Authentication authentication_of(const BoundListener& listener, const AccessFacts& facts) {
