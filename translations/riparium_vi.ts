@@ -8909,6 +8909,10 @@ rack của controller</translation>
         <translation>Không có phân công hay offset đã commit</translation>
     </message>
     <message>
+        <source>The log was truncated below the committed offset.</source>
+        <translation>Log đã bị cắt xuống dưới offset đã commit.</translation>
+    </message>
+    <message>
         <source>The committed offset is beyond the end of the log.</source>
         <translation>Offset đã commit vượt quá cuối log.</translation>
     </message>

@@ -294,7 +294,7 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
                     continue;
                 const api::PartitionRow& partition =
                     *of_topic->second[static_cast<std::size_t>(at->partition)];
-                const auto records = api::lag_of(rows, partition, at->offset);
+                const auto records = api::lag_of(rows, partition, *at);
                 total.add(records);
                 if (!records) continue;
 

@@ -342,7 +342,8 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             if (pace.seconds_since_commit == 0) end = std::max(end, at.offset);
 
             Lag& topic = topics[at.topic];
-            const auto records = api::lag_between(at.offset, end);
+            const auto records =
+                at.state == api::CommitState::valid ? api::lag_between(at.offset, end) : std::nullopt;
             topic.sum.add(records);
             if (!records) continue;
 

@@ -26,13 +26,14 @@ struct GroupLag {
     api::Group group;
     Offsets committed, starts, ends;
     std::map<TopicPartition, api::GroupMember> owners;
+    std::map<TopicPartition, api::CommitState> states{}; ///< Has the keys of `committed`.
 
-    /// Returns nullopt if there is no committed offset, the end offset is unknown, or the commit is beyond
-    /// it.
+    /// Returns nullopt if there is no valid commit, the end offset is unknown, or the commit is beyond it.
     std::optional<std::int64_t> lag(const TopicPartition& topic_partition) const {
         const auto end = ends.find(topic_partition);
         const auto own = committed.find(topic_partition);
         if (end == ends.end() || own == committed.end()) return {};
+        if (states.at(topic_partition) != api::CommitState::valid) return {};
         return api::lag_between(own->second, end->second);
     }
 
@@ -62,6 +63,8 @@ json::value lag_json(std::optional<std::int64_t> lag) {
 GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
                          const api::TopicsResponse& topics) {
     GroupLag details{group, offsets_by_partition(group.offsets), {}, {}, {}};
+    for (const api::GroupOffset& commit : group.offsets)
+        details.states[{commit.topic, commit.partition}] = commit.state;
     for (const api::GroupMember& member : group.members)
         for (const auto& [topic, partition] : member.partitions) details.owners[{topic, partition}] = member;
     // Deleted and offline partitions are skipped, so that the others can still be reported.
@@ -87,9 +90,13 @@ std::string total_lag_text(const api::LagSum& total) {
 
 /// Explains why partitions have no lag.
 std::string unknown_lag_text(const GroupLag& details) {
-    std::int64_t beyond_end = 0;
-    for (const auto& [key, offset] : details.committed)
-        beyond_end += details.ends.contains(key) && offset > details.ends.at(key);
+    std::int64_t beyond_end = 0, truncated = 0;
+    for (const auto& [key, offset] : details.committed) {
+        if (details.ends.contains(key) && offset > details.ends.at(key))
+            ++beyond_end;
+        else if (details.states.at(key) == api::CommitState::truncated)
+            ++truncated;
+    }
 
     std::string out =
         "Partitions with an unknown end offset (?) or without a valid commit are not included in the lag.\n";
@@ -97,6 +104,10 @@ std::string unknown_lag_text(const GroupLag& details) {
         out += fmt::format("The committed offset is beyond the end of the log in {}, so the group may skip "
                            "records. Correct it with 'group reset'.\n",
                            pluralize(beyond_end, "partition"));
+    if (truncated > 0)
+        out += fmt::format("The log was truncated below the committed offset in {}, so the group may skip "
+                           "records. Correct it with 'group reset'.\n",
+                           pluralize(truncated, "partition"));
     return out;
 }
 

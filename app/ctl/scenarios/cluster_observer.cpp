@@ -207,7 +207,8 @@ std::int64_t ClusterObserver::lag(const std::string& topic, const PartitionOffse
                 if (it.topic != topic) continue;
                 // A commit from before a truncation says nothing about the records that the log has now.
                 const bool is_beyond_end = it.offset > now[it.partition] && !api::lag_of(session_.rows(), it);
-                committed[it.partition] = is_beyond_end ? 0 : it.offset;
+                committed[it.partition] =
+                    is_beyond_end || it.state != api::CommitState::valid ? 0 : it.offset;
             }
 
         for (const auto& [partition, end] : ends) {

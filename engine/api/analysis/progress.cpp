@@ -52,19 +52,19 @@ std::optional<std::int64_t> lag_between(std::int64_t committed, std::int64_t end
 }
 
 std::optional<std::int64_t> lag_of(const RowStore& rows, const PartitionRow& partition,
-                                   std::int64_t committed) {
-    if (partition.offsets_unknown) return std::nullopt;
+                                   const GroupOffset& committed) {
+    if (partition.offsets_unknown || committed.state != CommitState::valid) return std::nullopt;
 
-    const std::int64_t end = partition.high_watermark;
-    const bool is_end_outdated = committed > end && static_cast<double>(committed - end) <=
-                                                        unreported_records(rows, partition.key.topic);
-    return lag_between(committed, is_end_outdated ? committed : end);
+    const std::int64_t offset = committed.offset, end = partition.high_watermark;
+    const bool is_end_outdated =
+        offset > end && static_cast<double>(offset - end) <= unreported_records(rows, partition.key.topic);
+    return lag_between(offset, is_end_outdated ? offset : end);
 }
 
 std::optional<std::int64_t> lag_of(const RowStore& rows, const GroupOffset& committed) {
     const auto found = rows.partitions.find({committed.topic, committed.partition});
     if (found == rows.partitions.end()) return std::nullopt;
-    return lag_of(rows, found->second, committed.offset);
+    return lag_of(rows, found->second, committed);
 }
 
 LagSum lag_of(const RowStore& rows, const std::vector<GroupOffset>& committed, std::string_view topic) {
@@ -73,7 +73,7 @@ LagSum lag_of(const RowStore& rows, const std::vector<GroupOffset>& committed, s
         if (!topic.empty() && place.topic != topic) continue;
 
         const auto found = rows.partitions.find({place.topic, place.partition});
-        if (found != rows.partitions.end()) sum.add(lag_of(rows, found->second, place.offset));
+        if (found != rows.partitions.end()) sum.add(lag_of(rows, found->second, place));
     }
     return sum;
 }

@@ -25,10 +25,11 @@ private:
 /// a group resets its position or skips records. REQUIRES: `end` was read after `committed`.
 std::optional<std::int64_t> lag_between(std::int64_t committed, std::int64_t end);
 
-/// Like lag_between(), with the partition's high watermark; nullopt if that is unknown. The row may be older
-/// than the commit, so an offset that the topic's traffic explains is not beyond the end.
+/// Like lag_between(), with the partition's high watermark; nullopt if that is unknown or the commit is not
+/// valid. The row may be older than the commit, so an offset that the topic's traffic explains is not beyond
+/// the end.
 std::optional<std::int64_t> lag_of(const RowStore& rows, const PartitionRow& partition,
-                                   std::int64_t committed);
+                                   const GroupOffset& committed);
 std::optional<std::int64_t> lag_of(const RowStore& rows, const GroupOffset& committed);
 /// The sum over a group's offsets, or over those of one topic. Deleted topics are ignored.
 LagSum lag_of(const RowStore& rows, const std::vector<GroupOffset>& committed, std::string_view topic = {});

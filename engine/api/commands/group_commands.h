@@ -11,12 +11,30 @@
 
 namespace api {
 
+/// What the leader epoch of a commit says about its offset (KIP-320). Only a valid commit has a lag.
+enum class CommitState {
+    valid,      ///< Also if it has no epoch.
+    truncated,  ///< The log was truncated below the offset, so records before it may be unread.
+    unverified, ///< Its epoch is over, and the leader has not said where it ended.
+};
+
 /// A group's position in one partition: the offset of the next record to read.
 struct GroupOffset {
     std::string topic;
     std::int32_t partition = 0;
     std::int64_t offset = 0;
-    bool operator==(const GroupOffset&) const = default;
+    /// Commands ignore these two. The epoch is -1 if the commit has none, and is not compared.
+    std::int32_t leader_epoch = -1;
+    CommitState state = CommitState::valid;
+
+    /// Sets `state` from the offset at which `leader_epoch` ended, which is negative if there is none.
+    void check_against(std::int64_t epoch_end) {
+        state = epoch_end >= 0 && epoch_end < offset ? CommitState::truncated : CommitState::valid;
+    }
+    bool operator==(const GroupOffset& other) const {
+        return topic == other.topic && partition == other.partition && offset == other.offset &&
+               state == other.state;
+    }
 };
 
 // ---- commands

@@ -256,6 +256,8 @@ struct PartitionRow {
     std::optional<RemoteLogState> remote; ///< Set if the topic is tiered. `size` is the local part only.
     /// Set if no leader has reported the offsets or the size. Those members then have no meaning.
     bool offsets_unknown = false, size_unknown = false;
+    /// In a local cluster: the offsets and `lost` are still those of an earlier leader epoch.
+    bool awaits_leader_report = false;
 };
 
 /// Row keys, also used to report removed rows.

@@ -162,6 +162,9 @@ void Replicator::copy_offsets(const ClusterPair& both, const std::string& group)
     if (original == source.groups.end() || (copy != target.groups.end() && copy->second.members > 0)) return;
     api::ResetGroup reset{group, {}};
     for (const api::GroupOffset& at : original->second.offsets) {
+        // After a truncation, the offset would be translated to a record that the group has not reached.
+        if (at.state != api::CommitState::valid) continue;
+
         const auto topic = source.topics.find({at.topic});
         if (topic == source.topics.end() || !is_copied(topic->second)) continue;
         const auto syncs = syncs_.find(position_key(topic->second, at.partition));

@@ -31,6 +31,11 @@ node::PartitionReport describe(Partition& partition, base::Instant now, base::In
     if (partition.last_record_ms() >= 0) report.last_record_ms = partition.last_record_ms();
     report.leader_epoch = partition.leader_epoch().value;
     report.epoch_start = partition.leader()->epoch_start().value;
+    if (const storage::Log* log = partition.log())
+        for (const auto& [epoch, start] : log->epochs())
+            if (epoch.value > 0) report.epoch_starts[epoch.value] = start.value;
+    if (report.leader_epoch > 0) report.epoch_starts.try_emplace(report.leader_epoch, report.epoch_start);
+
     for (const replica::Progress& follower : partition.leader()->progress(liveness_now)) {
         if (follower.leader) continue;
         api::ReplicaProgress& progress_row = report.progress.emplace_back();

@@ -2,7 +2,9 @@
 // A reader's position in a partition, and what the partition's leader says about it. Plain values; any
 // thread. Source: KIP-320 and decision 0148.
 
+#include <compare>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -16,6 +18,16 @@ struct LogPosition {
 
     bool operator==(const LogPosition&) const = default;
 };
+
+/// Asks the leader of `current_epoch` where the earlier `epoch` ends in its log.
+struct EpochQuery {
+    std::string topic;
+    std::int32_t partition = 0, epoch = -1, current_epoch = -1;
+
+    bool is_needed() const { return epoch >= 0 && epoch < current_epoch; }
+    auto operator<=>(const EpochQuery&) const = default;
+};
+using EpochEnds = std::map<EpochQuery, std::int64_t>; ///< -1 if the leader cannot tell.
 
 struct PositionCheck {
     std::int32_t leader_epoch = -1; ///< The current one; -1 before Kafka 2.1.

@@ -9,46 +9,70 @@
 namespace client {
 namespace {
 
-/// Sets `epoch_end` for the positions whose epoch is over.
-Awaitable<base::Result<>> read_epoch_ends(ClusterClient::State& cluster, const net::Endpoint& leader,
-                                          const std::string& topic, const std::vector<LogPosition>& positions,
-                                          PositionChecks& checks) {
+using EpochRound = std::map<std::pair<std::string, std::int32_t>, EpochQuery>; ///< By topic and partition.
+
+/// Takes one query of each partition, because a response identifies its entries by partition.
+EpochRound take_epoch_round(std::set<EpochQuery>& queries) {
+    EpochRound round;
+    for (const EpochQuery& query : queries) round.try_emplace({query.topic, query.partition}, query);
+    for (const auto& [key, query] : round) queries.erase(query);
+    return round;
+}
+
+wire::OffsetForLeaderEpochRequest epoch_request(const EpochRound& round) {
     wire::OffsetForLeaderEpochRequest request;
     request.replica_id = -1;
-    request.topics.emplace_back().topic = topic;
-    std::set<std::int32_t> unanswered;
-    for (const LogPosition& position : positions) {
-        const std::int32_t current_epoch = checks.at(position.partition).leader_epoch;
-        if (position.leader_epoch < 0 || position.leader_epoch >= current_epoch) continue;
+    for (const auto& [key, query] : round) {
+        if (request.topics.empty() || request.topics.back().topic != query.topic)
+            request.topics.emplace_back().topic = query.topic;
 
-        auto& entry = request.topics[0].partitions.emplace_back();
-        entry.partition = position.partition;
-        entry.current_leader_epoch = current_epoch;
-        entry.leader_epoch = position.leader_epoch;
-        unanswered.insert(position.partition);
+        auto& entry = request.topics.back().partitions.emplace_back();
+        entry.partition = query.partition;
+        entry.current_leader_epoch = query.current_epoch;
+        entry.leader_epoch = query.epoch;
     }
-    if (unanswered.empty()) co_return base::Result<>();
+    return request;
+}
+
+base::Result<> collect_epoch_ends(EpochRound unanswered, const wire::OffsetForLeaderEpochResponse& response,
+                                  EpochEnds& ends) {
+    base::Result<> outcome;
+    for (const auto& result : response.topics)
+        for (const auto& entry : result.partitions) {
+            const auto asked = unanswered.extract({result.topic, entry.partition});
+            if (!asked) continue;
+
+            if (entry.error_code == 0)
+                ends[asked.mapped()] = entry.end_offset;
+            else
+                outcome = broker_error(entry.error_code);
+        }
+
+    if (outcome && !unanswered.empty())
+        return missing_in_response("every partition of " + unanswered.begin()->second.topic);
+    return outcome;
+}
+
+/// Sets `epoch_end` for the positions whose epoch is over.
+Awaitable<base::Result<>> set_epoch_ends(ClusterClient::State& cluster, const net::Endpoint& leader,
+                                         const std::string& topic, const std::vector<LogPosition>& positions,
+                                         PositionChecks& checks) {
+    std::set<EpochQuery> queries;
+    for (const LogPosition& position : positions) {
+        const EpochQuery query{topic, position.partition, position.leader_epoch,
+                               checks.at(position.partition).leader_epoch};
+        if (query.is_needed()) queries.insert(query);
+    }
+    if (queries.empty()) co_return base::Result<>();
 
     const auto connection = co_await cluster.connection_to(leader);
     if (!connection) co_return connection.error();
 
-    // Before version 3, only brokers are authorized to ask.
-    constexpr std::int16_t first_version_for_consumers = 3;
-    const auto version = (*connection)->version_for(wire::OffsetForLeaderEpochRequest::api);
-    if (!version || *version < first_version_for_consumers) co_return base::Result<>();
-
-    wire::OffsetForLeaderEpochResponse response;
-    const auto done = co_await (*connection)->call(request, response);
-    if (!done) co_return done.error();
-
-    for (const auto& result : response.topics)
-        for (const auto& entry : result.partitions) {
-            if (unanswered.erase(entry.partition) == 0) continue;
-            if (entry.error_code != 0) co_return broker_error(entry.error_code);
-            if (entry.end_offset >= 0) checks.at(entry.partition).epoch_end = entry.end_offset;
-        }
-    if (!unanswered.empty()) co_return missing_in_response("every partition of " + topic);
-    co_return base::Result<>();
+    EpochEnds ends;
+    const auto done = co_await read_epoch_ends(*connection, queries, ends, nullptr);
+    for (const auto& [query, end] : ends)
+        if (end >= 0) checks.at(query.partition).epoch_end = end;
+    co_return done;
 }
 
 Awaitable<base::Result<>> check_at_leader(ClusterClient::State& cluster, const net::Endpoint& leader,
@@ -71,10 +95,35 @@ Awaitable<base::Result<>> check_at_leader(ClusterClient::State& cluster, const n
         if (check.high_watermark < 0 || check.log_start < 0)
             co_return missing_in_response("every partition of " + topic);
     }
-    co_return co_await read_epoch_ends(cluster, leader, topic, positions, checks);
+    co_return co_await set_epoch_ends(cluster, leader, topic, positions, checks);
 }
 
 } // namespace
+
+Awaitable<base::Result<>> read_epoch_ends(std::shared_ptr<Connection> leader, std::set<EpochQuery> queries,
+                                          EpochEnds& ends, int* requests) {
+    // Before version 3, only brokers are authorized to ask.
+    constexpr std::int16_t first_version_for_consumers = 3;
+    const auto version = leader->version_for(wire::OffsetForLeaderEpochRequest::api);
+    if (!version || *version < first_version_for_consumers) {
+        for (const EpochQuery& query : queries) ends[query] = -1;
+        co_return base::Result<>();
+    }
+
+    base::Result<> outcome;
+    while (!queries.empty()) {
+        const EpochRound round = take_epoch_round(queries);
+        const wire::OffsetForLeaderEpochRequest request = epoch_request(round);
+        wire::OffsetForLeaderEpochResponse response;
+        if (requests) ++*requests;
+        const auto done = co_await leader->call(request, response);
+        if (!done) co_return done;
+
+        const auto collected = collect_epoch_ends(round, response, ends);
+        if (!collected) outcome = collected;
+    }
+    co_return outcome;
+}
 
 Awaitable<base::Result<PositionChecks>> check_positions_once(std::shared_ptr<ClusterClient::State> cluster,
                                                              std::string topic,

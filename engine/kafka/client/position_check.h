@@ -5,7 +5,14 @@
 #include "kafka/client/cluster_client.h"
 #include "kafka/client/log_position.h"
 
+#include <set>
+
 namespace client {
+
+/// Adds the leader's answers to `ends`, and fails if one is missing. A request holds one epoch of every
+/// partition. The number of requests is added to `*requests` unless it is null.
+Awaitable<base::Result<>> read_epoch_ends(std::shared_ptr<Connection> leader, std::set<EpochQuery> queries,
+                                          EpochEnds& ends, int* requests);
 
 using PositionChecks = std::map<std::int32_t, PositionCheck>; ///< By partition.
 

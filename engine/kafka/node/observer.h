@@ -36,7 +36,8 @@ struct PartitionReport {
     std::vector<api::ReplicaProgress> progress; ///< The followers' positions.
     bool damaged = false;    ///< A coordinator could not load this partition, so its ids are not served.
     bool unreadable = false; ///< A fetch hit a part of the log that cannot be read.
-    std::optional<api::RemoteLogState> remote; ///< Set if the topic is tiered.
+    std::optional<api::RemoteLogState> remote;           ///< Set if the topic is tiered.
+    std::map<std::int32_t, std::int64_t> epoch_starts{}; ///< The first offset of each leader epoch after 0.
 };
 
 /// A leader has given up a partition in a controlled shutdown, a preferred election or a reassignment.
@@ -56,8 +57,9 @@ struct GroupReport {
     struct Partition {
         std::string topic;
         std::int32_t partition = 0;
-        std::int64_t committed = -1; ///< The committed offset, or -1 if there is none.
-        std::int32_t member = -1;    ///< The assigned member's index in `members`, or -1.
+        std::int64_t committed = -1;    ///< The committed offset, or -1 if there is none.
+        std::int32_t member = -1;       ///< The assigned member's index in `members`, or -1.
+        std::int32_t leader_epoch = -1; ///< Of the commit, or -1.
     };
     struct Member {
         std::string id;

@@ -29,7 +29,7 @@ api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& detai
             member.partitions.push_back({std::move(topic), partition});
     }
     for (const client::GroupOffset& offset : offsets)
-        group.offsets.push_back({offset.topic, offset.partition, offset.offset});
+        group.offsets.push_back({offset.topic, offset.partition, offset.offset, offset.leader_epoch});
     return group;
 }
 

@@ -454,10 +454,16 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         row.clients = report.clients;
         feed_.put(row);
         publish_az(row.az);
+
+        const bool has_new_epochs =
+            std::ranges::any_of(report.partitions, [this](const auto& it) { return changes_epochs(it); });
         std::set<std::string> touched;
         for (const auto& partition : report.partitions) apply_report(partition, report.state, touched, lost);
         for (const auto& name : touched) publish_topic(topics_.at(name));
         for (const auto& group : report.groups) apply_report(group);
+        if (has_new_epochs)
+            for (auto& [id, group] : groups_)
+                if (check_commits(group)) feed_.put(group);
     }
     for (api::RecordsLost& entry : lost) {
         entry.broker = report.id.value;
@@ -466,18 +472,6 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
     if (!change) return;
     emit_change(change);
     notify_changed();
-}
-
-void ClusterStateAggregator::apply_report(const node::GroupReport& report) {
-    if (report.state == "Dead") {
-        if (groups_.erase(report.id) > 0) feed_.remove(api::GroupKey{report.id});
-        return;
-    }
-    api::GroupRow row{report.id, report.state, static_cast<std::int32_t>(report.members.size()), {}};
-    for (const auto& entry : report.partitions)
-        if (entry.committed >= 0) row.offsets.push_back({entry.topic, entry.partition, entry.committed});
-    groups_[row.id] = row;
-    feed_.put(std::move(row));
 }
 
 void ClusterStateAggregator::apply_report(const node::PartitionReport& report, api::NodeState leader,
@@ -508,6 +502,7 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     // A former leader's report counts for the committed offset, but does not update the row.
     if (report.leader_epoch < row.leader_epoch) return;
     topic.reports[index] = report;
+    row.awaits_leader_report = false;
     row.log_start_offset = report.log_start_offset;
     // A new leader's high watermark is behind until its followers have fetched (KIP-207).
     row.high_watermark = std::max(report.high_watermark, std::min(known.end, report.log_end_offset));
@@ -666,6 +661,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
         row.removing = partition.removing;
         row.eligible = partition.eligible;
         row.min_insync_replicas = report.min_insync_replicas;
+        row.awaits_leader_report = topic.reports[i].leader_epoch < row.leader_epoch;
         row.offsets_unknown = row.size_unknown = row.leader < 0 && topic.reports[i].topic.empty();
         feed_.put(row);
     }

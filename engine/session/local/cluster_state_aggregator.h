@@ -145,6 +145,10 @@ private:
     /// The rows of the nodes and the network. REQUIRES: the lock is held.
     api::RowStore node_rows() const;
     void apply_report(const node::GroupReport& report);
+    /// Compares the commits with the leaders' epochs. Returns whether the state of one has changed.
+    bool check_commits(api::GroupRow& group) const;
+    /// Whether the report shows other leader epochs than the partition's last one.
+    bool changes_epochs(const node::PartitionReport& report) const;
     void apply_report(const node::TopicReport& report);
     void restore_partition(Topic& topic, std::size_t index, const node::TopicReport::Partition& first);
     void notify_changed() const {

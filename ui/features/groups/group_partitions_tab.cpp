@@ -94,36 +94,40 @@ QStringList GroupPartitionsTab::selectedPartitions() const {
 
 void GroupPartitionsTab::showPartitions() {
     struct PartitionProgress {
-        std::optional<std::int64_t> committed;
+        std::optional<std::int64_t> committed, lag;
+        bool isTruncated = false;
         const api::GroupMember* member = nullptr;
     };
     std::map<api::PartitionKey, PartitionProgress> places;
     for (const api::GroupOffset& entry : group_.offsets)
-        places[{entry.topic, entry.partition}].committed = entry.offset;
+        places[{entry.topic, entry.partition}] = {entry.offset, api::lag_of(cluster_.bridge().rows(), entry),
+                                                  entry.state == api::CommitState::truncated};
     for (const api::GroupMember& member : group_.members)
         for (const auto& entry : member.partitions) places[{entry.topic, entry.partition}].member = &member;
     std::vector<Line> lines;
     for (const auto& [key, place] : places) {
         const auto row = cluster_.bridge().partitions().find(key);
-        std::optional<qint64> end, lag;
+        const std::optional<qint64> lag = place.lag;
+        std::optional<qint64> end;
         if (row != cluster_.bridge().partitions().end() && !row->second.offsets_unknown)
             end = row->second.high_watermark;
-        if (place.committed)
-            lag = api::lag_of(cluster_.bridge().rows(),
-                              api::GroupOffset{key.topic, key.partition, *place.committed});
-        const bool isBeyondEnd = !lag && end && place.committed > end;
-        lines.push_back(
-            {u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
-             {{qt(key.topic), {}, {}},
-              {QString::number(key.partition), key.partition, {}},
-              idCell(place.committed),
-              idCell(end),
-              countCell(lag,
-                        isBeyondEnd ? tr("The committed offset is beyond the end of the log.") : QString()),
-              timeLagCell(key, lag),
-              {place.member ? nameOf(group_, *place.member) : QString(),
-               {},
-               place.member ? qt(place.member->id) : QString()}}});
+
+        QString whyUnknown;
+        if (place.isTruncated)
+            whyUnknown = tr("The log was truncated below the committed offset.");
+        else if (!lag && end && place.committed > end)
+            whyUnknown = tr("The committed offset is beyond the end of the log.");
+
+        lines.push_back({u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
+                         {{qt(key.topic), {}, {}},
+                          {QString::number(key.partition), key.partition, {}},
+                          idCell(place.committed),
+                          idCell(end),
+                          countCell(lag, whyUnknown),
+                          timeLagCell(key, lag),
+                          {place.member ? nameOf(group_, *place.member) : QString(),
+                           {},
+                           place.member ? qt(place.member->id) : QString()}}});
     }
     partitions_->set(std::move(lines));
 }

@@ -103,7 +103,11 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
         return row;
     };
     for (const auto& [topic, offsets] : group.offsets)
-        for (const auto& [index, committed] : offsets) at(topic, index).committed = committed.offset;
+        for (const auto& [index, committed] : offsets) {
+            auto& row = at(topic, index);
+            row.committed = committed.offset;
+            row.leader_epoch = committed.leader_epoch;
+        }
     if (group.consumers) {
         const auto described = core.describe_consumers(group.id());
         report.protocol_type = "consumer";

@@ -25,9 +25,9 @@ std::string consumer_group_of(const ConnectorReport& report) {
 SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
     SinkPosition position;
     if (report.type != api::ConnectorType::sink) return position;
-    std::map<api::PartitionKey, std::int64_t> committed;
+    std::map<api::PartitionKey, api::GroupOffset> committed;
     if (const auto group = rows.group(consumer_group_of(report)))
-        for (const api::GroupOffset& it : group->offsets) committed[{it.topic, it.partition}] = it.offset;
+        for (const api::GroupOffset& it : group->offsets) committed[{it.topic, it.partition}] = it;
     const bool starts_at_end = setting(report.config, "consumer.override.auto.offset.reset") == "latest";
     const std::int64_t explained =
         std::max<std::int64_t>(1, std::strtoll(setting(report.config, "flush.size").c_str(), nullptr, 10));
@@ -42,14 +42,16 @@ SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
 
             const auto found = committed.find(key);
             const std::int64_t end = row->high_watermark;
-            const std::int64_t next = found != committed.end() ? std::min(found->second, end)
+            const std::int64_t next = found != committed.end() ? std::min(found->second.offset, end)
                                       : starts_at_end          ? end
                                                                : 0;
             const std::int64_t lag = std::max<std::int64_t>(0, end - std::max(next, row->log_start_offset));
             // The row of a partition that receives records can be older than the commit.
             const bool is_beyond_end =
-                found != committed.end() && found->second > end && row->bytes_in_rate == 0;
-            total.add(is_beyond_end ? std::nullopt : std::optional(lag));
+                found != committed.end() && found->second.offset > end && row->bytes_in_rate == 0;
+            const bool is_invalid =
+                found != committed.end() && found->second.state != api::CommitState::valid;
+            total.add(is_beyond_end || is_invalid ? std::nullopt : std::optional(lag));
             position.committed += next;
             position.backlog += std::max<std::int64_t>(0, lag - explained);
         }
