@@ -1,5 +1,6 @@
 #include "aws/gateway/replicator.h"
 
+#include "api/analysis/progress.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/topic_commands.h"
 #include "aws/gateway/authorization.h"
@@ -173,6 +174,7 @@ void Replicator::begin(const ClusterReconciler& source) {
         const std::string place = position_key(topic->second, key.partition);
         positions_[place] = earliest ? partition.log_start_offset : partition.high_watermark;
         if (positions_[place] > 0) epochs_[place] = partition.leader_epoch;
+        if (partition.lost.committed > 0) entry().seen_losses[place] = partition.lost.committed;
     }
 
     for (const auto& [key, group] : source.rows().groups) entry().initial_groups.push_back(group.id);
@@ -212,6 +214,9 @@ void Replicator::run_next_step() {
         for (auto it = source.partitions.lower_bound({topic.name, 0});
              it != source.partitions.end() && it->first.topic == topic.name; ++it) {
             const api::PartitionRow& row = it->second;
+            if (row.offsets_unknown || row.awaits_leader_report) continue;
+
+            note_lost_records(row, position_key(topic, row.key.partition));
             skip_deleted_records(row, position_key(topic, row.key.partition));
             if (row.leader >= 0 &&
                 (backlog(topic, row) > 0 || may_be_truncated(row, position_key(topic, row.key.partition))) &&
@@ -236,6 +241,23 @@ void Replicator::skip_deleted_records(const api::PartitionRow& row, const std::s
                                   position, row.log_start_offset - 1, row.key.topic, row.key.partition));
     positions_[place] = row.log_start_offset;
     epochs_[place] = row.leader_epoch;
+}
+
+void Replicator::note_lost_records(const api::PartitionRow& row, const std::string& place) {
+    const std::int64_t* stored = find_in(entry().seen_losses, place);
+    const std::int64_t seen = stored ? *stored : 0, total = row.lost.committed;
+    if (total == seen) return;
+    entry().seen_losses[place] = total;
+
+    // The total starts again when the user dismisses the losses.
+    const std::int64_t count = total > seen ? total - seen : total;
+    const std::int64_t first = std::max(position_at(place), row.lost.end - count);
+    if (first < row.lost.end)
+        gateway_.add_note("Replicator",
+                          fmt::format("Offsets {} to {} of {}-{} were lost at the source before they were "
+                                      "replicated, as after a lost volume or an unclean leader election.",
+                                      first, row.lost.end - 1, row.key.topic, row.key.partition));
+    gateway_.save_progress();
 }
 
 bool Replicator::may_be_truncated(const api::PartitionRow& row, const std::string& place) const {
@@ -391,16 +413,24 @@ void Replicator::on_tick() {
     const ClusterReconciler* source = gateway_.reconciler(entry().replication.source_arn);
     if (!source || !source->is_running()) return;
     const api::RowStore& rows = source->rows();
-    std::int64_t lag = 0;
+
+    api::LagSum lag;
     for (const auto& [name, topic] : rows.topics) {
         if (!is_copied(topic)) continue;
         for (auto it = rows.partitions.lower_bound({topic.name, 0});
-             it != rows.partitions.end() && it->first.topic == topic.name; ++it)
-            lag += backlog(topic, it->second);
+             it != rows.partitions.end() && it->first.topic == topic.name; ++it) {
+            const api::PartitionRow& row = it->second;
+            const std::string place = position_key(topic, row.key.partition);
+            // A replicator that cannot copy must also see a loss before it is dismissed.
+            if (!busy_ && entry().state != ReplicatorState::creating) note_lost_records(row, place);
+
+            const bool is_unknown = row.offsets_unknown || may_be_truncated(row, place);
+            lag.add(is_unknown ? std::nullopt : std::optional(backlog(topic, row)));
+        }
     }
     constexpr std::int64_t kept_s = 3 * 3600;
     const std::int64_t second = gateway_.now() / 1000;
-    lags_[second] = lag;
+    if (lag.records() || !lag.is_partial()) lags_[second] = lag.records().value_or(0);
     lags_.erase(lags_.begin(), lags_.lower_bound(second - kept_s));
 }
 

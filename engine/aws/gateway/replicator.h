@@ -24,7 +24,8 @@ public:
     void run_next_step();
     /// Saves the positions and samples the lag.
     void on_tick();
-    /// The number of offsets not yet copied, by epoch second, for the last three hours.
+    /// The number of offsets not yet copied, by epoch second, for the last three hours. A second in which it
+    /// was unknown has no entry.
     const std::map<std::int64_t, std::int64_t>& lags() const { return lags_; }
 
 private:
@@ -38,6 +39,8 @@ private:
     std::int64_t position_at(const std::string& place) const;
     /// Moves a position that is below the log start, and notes the loss in the account's journal.
     void skip_deleted_records(const api::PartitionRow& row, const std::string& place);
+    /// Notes once in the account's journal that the source has lost records at or after the position.
+    void note_lost_records(const api::PartitionRow& row, const std::string& place);
     std::optional<ClusterPair> ends() const;
     bool is_copied(const api::TopicRow& topic) const;
     enum class Side { source, target };

@@ -181,6 +181,7 @@ void ReplicatorEntry::fields(base::JsonFields& f) {
     f.if_set("groups", initial_groups);
     f.if_set("positions", positions);
     f.if_set("epochs", epochs);
+    f.if_set("seenLosses", seen_losses);
     f.if_set("syncs", syncs);
     f.if_set("seen", seen);
     f.if_set("echoes", reverse_writes);

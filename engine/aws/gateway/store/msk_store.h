@@ -231,6 +231,7 @@ struct ReplicatorEntry {
     /// "TOPIC-ID/PARTITION".
     std::map<std::string, std::int64_t> positions;
     std::map<std::string, std::int32_t> epochs;
+    std::map<std::string, std::int64_t> seen_losses; ///< The last RecordLoss::committed; same key.
     std::map<std::string, std::vector<replication::OffsetSyncs::Run>> syncs;
     /// The configs and ACLs that it last saw at the source, and those that the replicator in the opposite
     /// direction wrote there. See Replicator::is_new_at_source().
