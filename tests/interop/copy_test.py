@@ -393,6 +393,35 @@ class CopyTest(unittest.TestCase):
             self.assertEqual([json.loads(value)['n'] for value in copied], numbers)
             self.assertNotIn(b'shop.vn', b''.join(copied))
 
+    def test_a_copy_fails_if_it_leaves_out_every_record_and_warns_of_outdated_keys(self):
+        topic = clients.create_topic(self.source, 'bounced', cleanup_policy='compact')
+        bounced = b'{"email": "ann@shop.vn", "why": "ann@shop.vn bounced"}'
+        self.write(self.source, topic, [bounced], key='1')
+        self.assertRegex(self.copy(topic, '--mask', 'email', code=1)['error'], "Every record would be left out.*'why'")
+        self.assertNotIn(topic, ctl_output(self.folders[1], 'topic', 'list'))
+
+        self.write(self.source, topic, [b'{"email": "ann@shop.vn"}', bounced], key='1')
+        self.assertIn('an older value of that key is now current', str(self.copy(topic, '--mask', 'email')['warnings']))
+        self.assertEqual(self.copy(topic, '--mask', 'email')['records'], 0)
+
+    def test_a_clone_shows_retries_and_is_removed_after_an_interrupt(self):
+        folder = self.enterContext(Folder())
+        data = self.enterContext(Folder())
+        source = self.enterContext(Server('--preset', 'single', '--data-dir', data))
+        self.write(source, clients.create_topic(source, 'slow'), [os.urandom(500_000) for _ in range(20)])
+        ctl_output(data, 'quota', 'set', '--client-id', '', 'consumer_byte_rate=10000')
+
+        command = [CTL, 'clone', '--from', data, f'{folder}/twin', '--records', '20']
+        clone = self.enterContext(subprocess.Popen(command, stderr=subprocess.PIPE, text=True))
+        self.addCleanup(clone.kill)
+        self.assertTrue(any(line.startswith('Copying') for line in clone.stderr))
+        ctl_output(data, 'broker', 'kill', '1')
+        self.assertTrue(any(line.startswith('Retrying') for line in clone.stderr))
+
+        clone.send_signal(signal.SIGINT)
+        self.assertIn('Interrupted. No clone was created.', clone.stderr.read())
+        self.assertEqual((clone.wait(), os.listdir(folder)), (1, []))
+
     def test_an_integer_key_that_looks_like_text_needs_its_type(self):
         for topic, numbers in (('printable', [0x41424344]), ('numbered', [7, 0x41424344]), ('typed', [7, 0x41424344])):
             ctl_output(self.folders[0], 'topic', 'create', topic + ':1')

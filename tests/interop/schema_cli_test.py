@@ -123,6 +123,29 @@ class Safety(Case):
         self.ctl('topic create t -d a')
         self.assertIn('add --schemas', self.ctl('copy --from a --to b --topic t'))
 
+    def test_a_refused_copy_writes_no_schema_and_no_copy_weakens_a_level(self):
+        for name, level in ('a', 'NONE'), ('b', 'FULL'):
+            self.cluster(name)
+            self.register(f'-d {name}', 's', record())
+            self.ctl(f'schema config s --compatibility {level} -d {name}')
+            self.ctl(f'topic create used empty -d {name}')
+            self.ctl(f'produce used -d {name}', '{}')
+        self.register('-d a', 'added', '"int"')
+        self.ctl('schema config added --compatibility NONE -d a')
+
+        copy = 'copy --from a --to b --schemas --topic'
+        for arguments, cause in ('used', 'did not write'), ('missing', 'No topic'), ('empty --mask emial', 'emial'):
+            self.assertIn(cause, self.ctl(f'{copy} {arguments}', code=1))
+            self.assertNotIn('added', self.ctl('schema list -d b'))
+
+        self.assertEqual(self.ctl(f'{copy} empty').count('keeps the compatibility level FULL'), 1)
+        self.assertIn('FULL', self.ctl('schema config s -d b'))
+        self.assertIn('NONE', self.ctl('schema config added -d b'))
+
+        self.ctl('schema config s --compatibility FULL_TRANSITIVE -d a')
+        self.ctl(f'{copy} empty')
+        self.assertIn('FULL_TRANSITIVE', self.ctl('schema config s -d b'))
+
     def test_a_dump_restores_versions_that_are_older_than_the_level(self):
         self.cluster('a')
         self.ctl('schema config s --compatibility NONE -d a')
