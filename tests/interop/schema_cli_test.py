@@ -146,6 +146,15 @@ class Safety(Case):
         self.ctl(f'{copy} empty')
         self.assertIn('FULL_TRANSITIVE', self.ctl('schema config s -d b'))
 
+    def test_the_confirmation_of_a_copy_counts_its_subjects(self):
+        self.register(self.cluster('a')[1], 's', record())
+        self.ctl('context add prod --production --read-write ' + ' '.join(self.cluster('b')))
+
+        refusal = self.ctl('copy --from a --to prod --schemas', code=1)
+        self.assertIn('copies 1 subject', refusal)
+        self.assertNotIn('topic', refusal)
+        self.assertIn('Copied 1 schema version', self.ctl('copy --from a --to prod --schemas --confirm prod'))
+
     def test_a_dump_restores_versions_that_are_older_than_the_level(self):
         self.cluster('a')
         self.ctl('schema config s --compatibility NONE -d a')

@@ -1,6 +1,7 @@
 // ripariumctl copy
 
 #include "api/commands/metadata_commands.h"
+#include "api/commands/schema_commands.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
@@ -113,15 +114,25 @@ base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from,
     if (!target->production) return {};
 
     BlockingSession source(selection_of(from), BlockingSession::Rows::without, std::chrono::minutes(1));
+    Impacts impacts;
+    if (options.schemas) {
+        const auto listed = source.request<api::SubjectsResponse>(api::ListSubjects{.include_deleted = true});
+        if (!listed)
+            return base::Error(listed.error(),
+                               "Cannot list the subjects of the source: " + listed.error().detail);
+        impacts.push_back(api::destructive(api::Risk::copy_subjects, listed->subjects.size()));
+    }
+    if (options.topic_patterns.empty()) return check_impacts(call, *target, impacts);
+
     const auto described = source.request<api::TopicsResponse>(api::DescribeTopics{});
     if (!described) return described.error();
 
-    api::Impact impact = api::destructive(api::Risk::copy_topics, 0);
+    api::Impact& impact = impacts.emplace_back(api::destructive(api::Risk::copy_topics, 0));
     for (const api::TopicMetadata& topic : described->topics)
         if (!replication::is_internal_topic(topic.name, topic.internal) &&
             replication::is_selected(topic.name, options.topic_patterns))
             ++impact.count;
-    return check_impacts(call, *target, {impact});
+    return check_impacts(call, *target, impacts);
 }
 
 int copy_topics(const Invocation& call) {
