@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 """Who can reach a cluster is shown, and neither an edit of its file nor a container widens that silently."""
 import json
+import os
 import pathlib
+import re
+import shlex
 import socket
 
 from container_test import CONTAINER, HOST, TOKEN, ContainerCase, main
@@ -26,6 +29,35 @@ class Access(ContainerCase):
         file = self.volume / 'shop.yaml'
         file.write_text(f'name: shop\npreset: single\n{text}\n')
         return str(file)
+
+    def test_a_restart_warns_of_the_access_that_it_restores(self):
+        file = self.write('users: [{name: ann, password_env: SECRET}, {name: bob, password_env: SECRET}]\n'
+                          'acls: [{principal: "User:ann", topic: pay, operations: [describe_configs]}]')
+        environment = {**os.environ, 'SECRET': 'old-password'}
+        with Server(file, environment=environment) as server:
+            self.assertNotIn('This start', server.stderr())
+            server.ctl('user', 'password', 'ann', '--password-stdin', stdin='new-password')
+            server.ctl('user', 'remove', 'bob', '--yes')
+            server.ctl('acl', 'remove', '--principal', 'ann', '--yes')
+
+        with Server(file, environment=environment) as server:
+            for warning in 'replaces the password of the user "ann"', 'creates the user "bob"', 'creates the ACL "ALLOW User:ann':
+                self.assertIn(warning, server.stderr())
+            declared = server.ctl('acl', 'list')
+            for variant in ['deny'], ['allow', '--prefixed'], ['allow', '--host', '127.0.0.9']:
+                server.ctl('acl', *variant, '--principal', 'ann', '--operation', 'describe-configs', '--topic', 'pay')
+
+        with Server(file, environment=environment) as server:
+            self.assertNotIn('This start', server.stderr())
+            for command in re.findall('run: ripariumctl (.*)', server.stderr()):
+                ripariumctl(*shlex.split(command), '--yes')
+            self.assertEqual(server.ctl('acl', 'list'), declared)
+
+    def test_a_firewall_without_loopback_blocks_a_loopback_listener(self):
+        with Server(self.write()) as server:
+            for source, is_blocked in ('10.0.0.0/8', True), ('0.0.0.0/0', False), ('128.0.0.0/1', True), ('64.0.0.0/2', False):
+                server.ctl('firewall', 'set', source)
+                self.assertEqual(access(server)['entry_points'][0]['blocked'], is_blocked, source)
 
     def test_an_edit_changes_only_its_keys_and_a_wider_one_warns(self):
         with Server(self.write()) as server:

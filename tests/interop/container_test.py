@@ -4,6 +4,8 @@ import contextlib
 import json
 import os
 import pathlib
+import re
+import shlex
 import socket
 import ssl
 import subprocess
@@ -103,11 +105,12 @@ class Container(ContainerCase):
             file.write_text(kept + 'acls: []\n')
         with self.container(file, **listener, SHOP_PASSWORD='new') as server:
             self.assertEqual([outcome('new'), outcome('old')], [None, '_AUTHENTICATION'])
-            self.assertRegex(server.stderr(), 'declare them: user "bob", acl "ALLOW User:bob READ on TOPIC pay".*--prune')
-            server.ctl(*server.stderr().rsplit("'ripariumctl ", 1)[1].split("'")[0].split(), '--yes')
+            self.assertRegex(server.stderr(), '(?s)user "bob" is still in effect.*acl "ALLOW User:bob READ on TOPIC pay" is still in effect')
+            for command in re.findall('run: ripariumctl (.*)', server.stderr()):
+                ripariumctl(*shlex.split(command), '--yes', env=server.environment)
         with self.container(file, **listener) as server:
             self.assertIsNone(outcome('new'))
-            self.assertNotIn('--prune', server.stderr())
+            self.assertNotIn('still in effect', server.stderr())
 
     def test_produce_reaches_the_new_leader_after_an_az_is_cut(self):
         with self.container('--preset', 'ha') as server:

@@ -33,6 +33,15 @@ def close_or_abandon(consumer):
     closing.join(10)
 
 
+def replicate(account, name, source, target, role='any', keys=None, **topics):
+    return account.client('kafka', keys).create_replicator(
+        ReplicatorName=name, ServiceExecutionRoleArn=f'arn:aws:iam::000000000000:role/{role}',
+        KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': item}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for item in (source, target)],
+        ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
+                              'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}, **topics},
+                              'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])['ReplicatorArn']
+
+
 class Replicator(unittest.TestCase):
     def write(self, brokers, *values):
         """Produces in a transaction. Its marker is not replicated, so the source and target offsets differ."""
@@ -57,14 +66,6 @@ class Replicator(unittest.TestCase):
     def setUp(self):
         self.clients = self.enterContext(contextlib.ExitStack())
 
-    def replicate(self, account, name, source, target, role='any', keys=None, **topics):
-        return account.client('kafka', keys).create_replicator(
-            ReplicatorName=name, ServiceExecutionRoleArn=f'arn:aws:iam::000000000000:role/{role}',
-            KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': item}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for item in (source, target)],
-            ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
-                                  'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}, **topics},
-                                  'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])['ReplicatorArn']
-
     def test_a_replicator_has_only_the_rights_of_a_role_that_its_creator_may_pass(self):
         with Folder() as folder, self.account(folder) as account:
             source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west'))
@@ -77,7 +78,7 @@ class Replicator(unittest.TestCase):
                 iam.create_role(RoleName=role, AssumeRolePolicyDocument=json.dumps({'Statement': {
                     'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': service},
                     'Condition': {'StringEquals': {'aws:SourceAccount': '000000000000'}}}}))
-            create = lambda role: self.replicate(account, 'copies', source, target, role, alice, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            create = lambda role: replicate(account, 'copies', source, target, role, alice, TopicNameConfiguration={'Type': 'IDENTICAL'})
             iam.put_user_policy(UserName='alice', PolicyName='msk', PolicyDocument=aws.policy(('Allow', 'kafka:*', '*')))
             self.assertIn('iam:PassRole', aws.expect_error(create, 'copier')[2])
             iam.put_user_policy(UserName='alice', PolicyName='pass', PolicyDocument=json.dumps({'Statement': {
@@ -114,7 +115,7 @@ class Replicator(unittest.TestCase):
         with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west')]
             for name, ends in ('there', both), ('back', both[::-1]):
-                self.replicate(account, name, *ends, TopicNameConfiguration={'Type': 'IDENTICAL'})
+                replicate(account, name, *ends, TopicNameConfiguration={'Type': 'IDENTICAL'})
             account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             until(lambda: account.kafka.list_topics(ClusterArn=both[1], TopicNameFilter='orders')['Topics'], 'the copy')
             for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
@@ -137,7 +138,7 @@ class Replicator(unittest.TestCase):
             for arn, size in zip(both, (50000, 1000)):
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2, Configs=limit(size))
             self.write(account.brokers(both[0]), 'a', bytes(20000), 'c')
-            self.replicate(account, 'stuck', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, CopyTopicConfigurations=False)
+            replicate(account, 'stuck', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, CopyTopicConfigurations=False)
             arn = account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn']
             state_message = lambda: account.kafka.describe_replicator(ReplicatorArn=arn).get('StateInfo', {}).get('Message', '')
             until(lambda: 'orders-0' in state_message(), 'the error is reported')
@@ -152,7 +153,7 @@ class Replicator(unittest.TestCase):
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             self.assertTrue(account.info(both[0])['Provisioned']['EncryptionInfo']['EncryptionAtRest']['DataVolumeKMSKeyId'].endswith('aws/kafka'))
             self.write(account.brokers(both[0]), 'old', 'old')
-            self.replicate(account, 'late', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, StartingPosition={})
+            replicate(account, 'late', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, StartingPosition={})
             described = lambda: account.kafka.describe_replicator(ReplicatorArn=account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn'])
             until(lambda: described()['ReplicatorState'] == 'RUNNING', 'it runs')
             self.assertEqual(described()['ReplicationInfoList'][0]['TopicReplication']['StartingPosition'], {'Type': 'LATEST'})
@@ -167,7 +168,7 @@ class Replicator(unittest.TestCase):
             account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2,
                                        Configs=base64.b64encode(b'compression.zstd.level=5\nretention.ms=7654321').decode())
             self.assertIsNone(aws.round_trip(account.brokers(source), 'orders'))
-            self.replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
             until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the copy')
             self.assertIn(b'"7654321"', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
             copy = self.consumer(account.brokers(target), 'none')
@@ -178,7 +179,7 @@ class Replicator(unittest.TestCase):
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('loses', 'keeps')]
             source_brokers, target_brokers, ctl = *map(account.brokers, both), lambda *args: ctl_output(account.data_dir('loses'), *args)
             account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
-            self.replicate(account, 'copies', *both, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            replicate(account, 'copies', *both, TopicNameConfiguration={'Type': 'IDENTICAL'})
             reader, written = self.consumer(target_brokers, 'none'), []
             for faults, values in ((), [b'a']), ((('kill', 2),), [b'lost'] * 3), ((('kill', 1), ('start', 2)), [b'b', b'c', b'd', b'e']):
                 for fault in faults:
@@ -201,7 +202,7 @@ class Replicator(unittest.TestCase):
             account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             self.write(source_brokers, 'a', 'b')
             self.write(source_brokers, 'c', 'd')
-            self.replicate(account, 'copies', source, target)
+            replicate(account, 'copies', source, target)
             copy = until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='Source')['Topics'], 'the copy')[0]['TopicName']
             reader = self.consumer(target_brokers, 'billing')
             until(lambda: with_retries(lambda: clients.watermarks(reader, copy))[1] == 4, 'its records')

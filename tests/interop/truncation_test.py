@@ -3,13 +3,17 @@
 
 After a truncation, more records are produced than were lost. Only the leader epoch then shows the change.
 """
+import json
 import pathlib
+import re
+import signal
 import subprocess
 import unittest
 
 import aws
 from firehose_test import Upstream
 from lambda_test import Handler, values_of
+from msk_replicator_test import replicate
 from server import CTL, Folder, Server, die_with_parent, ripariumctl, run_cli
 from waiting import until, until_equal
 
@@ -27,6 +31,10 @@ class TruncationCase(unittest.TestCase):
     def produce(self, values):
         self.ctl('produce', 'orders', stdin='\n'.join(values))
 
+    def await_reported_records(self, count):
+        topics = lambda: json.loads(self.ctl('status', '-o', 'json'))['topics']
+        until_equal(lambda: [it['records'] for it in topics() if it['name'] == 'orders'], [count])
+
     def lose_volume(self):
         self.ctl('broker', 'lose-volume', 2, '--yes')
         self.ctl('broker', 'start', 2)
@@ -34,8 +42,9 @@ class TruncationCase(unittest.TestCase):
 
 class Readers(TruncationCase):
     def setUp(self):
-        self.data_dir = self.enterContext(Server('--preset', 'dev')).ready['data_dir']
         self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.server = self.enterContext(Server('--preset', 'dev', '--data-dir', self.folder / 'data'))
+        self.data_dir = self.server.ready['data_dir']
         self.create_topic()
         self.produce(OLD)
 
@@ -60,6 +69,31 @@ class Readers(TruncationCase):
         self.ctl('topic', 'delete-records', 'orders', '-p', 0, '--offset', 8, '--yes')
         self.assert_group_reads('reader', ['3'], 'Offsets 6 to 7 of orders-0 were deleted')
         self.assert_group_reads('new', ['3'])
+
+    def test_a_lag_is_unknown_after_a_truncation_but_not_after_a_clean_election(self):
+        self.assert_group_reads('truncated', OLD)
+        self.lose_volume()
+        self.produce(NEW[:3])
+        self.assertRegex(self.ctl('group', 'describe', 'truncated'), '(?s)lag not known.*truncated below the committed offset')
+
+        self.assert_group_reads('intact', NEW[:3])
+        self.ctl('reassign', 'orders', 0, 3)
+        self.produce(NEW[3:])
+        for cluster in ('-d', self.data_dir), ('-b', self.server.bootstrap):
+            groups = lambda: json.loads(ripariumctl('group', 'list', '-o', 'json', *cluster))
+            until_equal(lambda: {it['group']: it['lag'] for it in groups()}, {'intact': 3, 'truncated': None})
+            until(lambda: 'intact' in (page := ripariumctl('top', '--once', *cluster)) and 'truncated' not in page, 'only the known lag is a metric')
+
+    def test_a_lost_volume_is_reported_after_a_restart(self):
+        for with_signal in signal.SIGTERM, signal.SIGKILL:
+            self.await_reported_records(3)
+            self.ctl('broker', 'lose-volume', 2, '--yes')
+            self.server.stop(with_signal)
+            self.server.start()
+            until(lambda: '3 records lost' in run_cli('status', '-d', self.data_dir).stdout, 'the loss is reported')
+
+            self.ctl('losses', 'dismiss')
+            self.produce(OLD)
 
     def test_follow_goes_back_after_a_truncation_but_not_after_a_clean_election(self):
         output, errors = self.folder / 'output', self.folder / 'errors'
@@ -136,6 +170,28 @@ class Pipelines(TruncationCase):
         for pipeline in running, paused, reset, unstarted, 'archive':
             self.assertIn('truncated below offset 3', self.log(pipeline))
             self.assertEqual(self.status(pipeline)['failedRecords'], 0)
+
+    def test_a_replicator_reports_once_what_was_lost_before_it_was_copied(self):
+        target = self.account.create('backup', Provisioned=aws.provisioned(**aws.PLAIN))
+        iam = self.account.client('iam')
+        iam.create_role(RoleName='copier', AssumeRolePolicyDocument=json.dumps({'Statement': {
+            'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'kafka.amazonaws.com'}}}))
+        allow = lambda actions: iam.put_role_policy(RoleName='copier', PolicyName='own', PolicyDocument=aws.policy(('Allow', actions, '*')))
+        allow('kafka-cluster:*')
+        replicate(self.account, 'copies', self.arn, target, 'copier', TopicNameConfiguration={'Type': 'IDENTICAL'})
+        until(lambda: 'orders' in ripariumctl('topic', 'list', '-d', self.account.data_dir('backup')), 'the topic is copied')
+        copied = lambda: ripariumctl('consume', 'orders', '-d', self.account.data_dir('backup')).split()
+        self.produce(OLD)
+        until_equal(copied, OLD)
+
+        allow('kafka-cluster:Connect')
+        self.produce('12')
+        self.await_reported_records(5)
+        self.lose_volume()
+        self.produce(NEW)
+        allow('kafka-cluster:*')
+        until_equal(copied, OLD + NEW)
+        self.assertEqual(re.findall('Offsets (.*) were lost at the source', self.account.stderr()), ['3 to 4 of orders-0'])
 
     def test_buffered_records_are_delivered_and_losses_are_still_reported_after_a_crash(self):
         del self.upstream.buckets['lake']

@@ -2,6 +2,7 @@
 """During an outage, ripariumctl reports the true value, says that it is unknown, or refuses (decision 0147)."""
 import json
 import pathlib
+import re
 import subprocess
 import unittest
 
@@ -63,6 +64,16 @@ class DeadBroker(Outage):
         self.assertRegex(self.ctl('status').stdout, '(?s)an unknown number under min ISR.*1 partition may refuse writes')
         self.assertNotIn('UnderMinIsr', self.ctl('metrics').stdout)
         self.assertIsNone(self.json('topic', 'describe', 'denied')[0]['config'])
+
+    def test_topics_show_partitions_under_min_isr(self):
+        self.server.ctl('topic', 'alter', 'orders', '--config', 'min.insync.replicas=3')
+        self.addCleanup(self.server.ctl, 'topic', 'alter', 'orders', '--delete-config', 'min.insync.replicas')
+
+        for words in ('topic', 'list'), ('topic', 'describe', 'orders'):
+            for read in (lambda: self.ctl(*words).stdout, lambda: self.server.ctl(*words)):
+                until(lambda: re.search('orders.*1 under min ISR', read()), 'the state is shown')
+        self.assertRegex(self.ctl('topic', 'list').stdout, 'denied.*min ISR not known')
+        self.assertIsNone(self.json('topic', 'describe', 'denied')[0]['under_min_isr'])
 
     def test_unread_values_are_null(self):
         status = self.json('status', '--partitions')
