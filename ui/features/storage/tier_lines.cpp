@@ -46,11 +46,11 @@ LineCell tierStateCell(const TierTotals& totals) {
 Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
     const api::RemoteLogState& remote = totals.remote;
     const auto add = [&](const QString& text, const QVariant& order, const QString& toolTip) {
-        line.cells.push_back(isTiered ? LineCell{text, order, toolTip}
-                                      : LineCell{QString(format::none), order});
+        line.cells.push_back(isTiered && !totals.sizeUnknown ? LineCell{text, order, toolTip}
+                                                             : LineCell{QString(format::none), order});
     };
-    line.cells.push_back({format::bytes(totals.localSize), qint64{totals.localSize},
-                          TierLines::tr("The size of one replica")});
+    line.cells.push_back({totals.sizeUnknown ? QString(format::none) : format::bytes(totals.localSize),
+                          qint64{totals.localSize}, TierLines::tr("The size of one replica")});
     add(format::bytes(remote.size), qint64{remote.size},
         TierLines::tr("Remote segments: %1").arg(format::number(remote.segments)));
     add(format::bytes(remote.copy_lag_bytes), qint64{remote.copy_lag_bytes},
@@ -67,6 +67,7 @@ Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
 
 void TierTotals::add(const api::PartitionRow& row) {
     localSize += row.size;
+    sizeUnknown |= row.size_unknown;
     offline = offline || row.leader < 0;
     if (!row.remote) return;
     remoteOnlyRecords += std::max<std::int64_t>(0, row.remote->local_log_start_offset - row.log_start_offset);

@@ -12,6 +12,7 @@ struct TierTotals {
     std::int64_t localSize = 0; ///< Bytes on the leaders.
     std::int64_t remoteOnlyRecords = 0;
     bool offline = false;
+    bool sizeUnknown = false; ///< The sums lack a partition that has not reported.
 
     void add(const api::PartitionRow& row);
     /// The engine's error messages, or an empty string.

@@ -62,15 +62,20 @@ QString transactionStateHelp(const api::Transaction& transaction) {
     return {};
 }
 
-qint64 blockedRecords(const ClusterContext& cluster, const api::TransactionPartition& place) {
+std::optional<qint64> blockedRecords(const ClusterContext& cluster, const api::TransactionPartition& place) {
     const auto row = cluster.bridge().partitions().find({place.topic, place.partition});
-    if (!place.first_offset || row == cluster.bridge().partitions().end()) return 0;
+    if (row == cluster.bridge().partitions().end() || row->second.offsets_unknown) return std::nullopt;
+    if (!place.first_offset) return 0;
     return std::max<qint64>(0, row->second.high_watermark - *place.first_offset);
 }
 
-qint64 blockedRecords(const ClusterContext& cluster, const api::Transaction& transaction) {
+std::optional<qint64> blockedRecords(const ClusterContext& cluster, const api::Transaction& transaction) {
     qint64 all = 0;
-    for (const api::TransactionPartition& place : transaction.places) all += blockedRecords(cluster, place);
+    for (const api::TransactionPartition& place : transaction.places) {
+        const auto blocked = blockedRecords(cluster, place);
+        if (!blocked) return std::nullopt;
+        all += *blocked;
+    }
     return all;
 }
 

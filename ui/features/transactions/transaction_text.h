@@ -21,8 +21,9 @@ const style::StateColors& transactionStateColors(const api::Transaction& transac
 QString transactionStateHelp(const api::Transaction& transaction);
 
 /// The number of records from the transaction's first offset that read_committed consumers cannot see yet.
-qint64 blockedRecords(const ClusterContext& cluster, const api::TransactionPartition& place);
-qint64 blockedRecords(const ClusterContext& cluster, const api::Transaction& transaction);
+/// Unset if a partition's offsets are unknown.
+std::optional<qint64> blockedRecords(const ClusterContext& cluster, const api::TransactionPartition& place);
+std::optional<qint64> blockedRecords(const ClusterContext& cluster, const api::Transaction& transaction);
 
 /// Why the transaction cannot be aborted. Empty if it can.
 QString abortDisabledReason(const ClusterContext& cluster, const api::Transaction* transaction);

@@ -1,5 +1,6 @@
 #include "ui/features/transactions/transactions_page.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
@@ -90,14 +91,16 @@ void TransactionsPage::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
     qint64 open = 0, hanging = 0, held = 0;
+    bool isHeldPartial = false;
     std::map<api::PartitionKey, qint64> heldIn; // The maximum per partition.
     for (const api::Transaction& it : transactions_) {
-        const qint64 behind = blockedRecords(cluster_, it);
+        const std::optional<qint64> behind = blockedRecords(cluster_, it);
+        isHeldPartial |= !behind;
         open += isOpen(it) ? 1 : 0;
         hanging += isHanging(it) ? 1 : 0;
         for (const api::TransactionPartition& place : it.places) {
             qint64& maxBlocked = heldIn[{place.topic, place.partition}];
-            maxBlocked = std::max(maxBlocked, blockedRecords(cluster_, place));
+            maxBlocked = std::max(maxBlocked, blockedRecords(cluster_, place).value_or(0));
         }
         if (onlyOpen_->isChecked() && !isOpen(it)) continue;
         const qint64 age = it.started_ms ? std::max<qint64>(0, now - *it.started_ms) : -1;
@@ -121,7 +124,7 @@ void TransactionsPage::refresh() {
     QStringList summary;
     if (!transactions_.empty()) summary << tr("%1 open").arg(format::number(open));
     if (hanging > 0) summary << tr("%1 hanging").arg(format::number(hanging));
-    if (held > 0) summary << tr("%1 records blocked").arg(format::number(held));
+    if (held > 0) summary << tr("%1 records blocked").arg(sumText(format::number(held), isHeldPartial));
     summary_->setText(summary.join(u" · "_s));
     list_->ensureSelection();
     if (list_->count() == 0) showEmptyState();
