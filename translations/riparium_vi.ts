@@ -1081,6 +1081,85 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::AccessMatrix</name>
+    <message>
+        <source>denied</source>
+        <translation>bị cấm</translation>
+    </message>
+    <message>
+        <source>not %1</source>
+        <translation>không %1</translation>
+    </message>
+    <message>
+        <source>%1? %2</source>
+        <translation>%1? %2</translation>
+    </message>
+    <message>
+        <source>topics without ACLs</source>
+        <translation>topic không có ACL</translation>
+    </message>
+    <message>
+        <source>groups without ACLs</source>
+        <translation>group không có ACL</translation>
+    </message>
+    <message>
+        <source>transactional IDs without ACLs</source>
+        <translation>transactional ID không có ACL</translation>
+    </message>
+    <message>
+        <source>denied by default</source>
+        <translation>mặc định bị từ chối</translation>
+    </message>
+    <message>
+        <source>Allowed: the principal is in super.users.</source>
+        <translation>Được phép: principal có trong super.users.</translation>
+    </message>
+    <message>
+        <source>Allowed: %1.</source>
+        <translation>Được phép: %1.</translation>
+    </message>
+    <message>
+        <source>Denied: %1.</source>
+        <translation>Bị từ chối: %1.</translation>
+    </message>
+    <message>
+        <source>Denied: no ACL allows this operation.</source>
+        <translation>Bị từ chối: không ACL nào cho phép thao tác này.</translation>
+    </message>
+    <message>
+        <source>Allowed by default: the resource has no ACL.</source>
+        <translation>Mặc định được phép: tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>Denied by default: the resource has no ACL.</source>
+        <translation>Mặc định bị từ chối: tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>Allowed.</source>
+        <translation>Được phép.</translation>
+    </message>
+    <message>
+        <source>Denied.</source>
+        <translation>Bị từ chối.</translation>
+    </message>
+    <message>
+        <source>all (by default)</source>
+        <translation>tất cả (mặc định)</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>all</translation>
+    </message>
+    <message>
+        <source>all except %1</source>
+        <translation>tất cả trừ %1</translation>
+    </message>
+    <message>
+        <source>Principal (127.0.0.1)</source>
+        <translation>Principal (127.0.0.1)</translation>
+    </message>
+</context>
+<context>
     <name>ui::AccessTab</name>
     <message>
         <source>Entry points</source>
@@ -1117,6 +1196,47 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Kafka&apos;s APIs do not show who can reach this cluster. Check its listeners and its firewall.</source>
         <translation>API của Kafka không cho biết ai truy cập được cụm này. Hãy kiểm tra listener và tường lửa của cụm.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccessTest</name>
+    <message>
+        <source>User:alice</source>
+        <translation>User:alice</translation>
+    </message>
+    <message>
+        <source>May</source>
+        <comment>may alice write orders?</comment>
+        <translation>Được phép</translation>
+    </message>
+    <message>
+        <source>from</source>
+        <comment>an address</comment>
+        <translation>từ</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Resource type</source>
+        <translation>Loại tài nguyên</translation>
+    </message>
+    <message>
+        <source>Resource name</source>
+        <translation>Tên tài nguyên</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Máy</translation>
+    </message>
+    <message>
+        <source>Enter a principal and a resource to test access.</source>
+        <translation>Nhập principal và tài nguyên để kiểm tra quyền.</translation>
     </message>
 </context>
 <context>
@@ -1252,126 +1372,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Check the listeners, the network rules and the default of ACLs.</source>
         <translation>Hãy kiểm tra listener, quy tắc mạng và mặc định của ACL.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::AccessMatrix</name>
-    <message>
-        <source>denied</source>
-        <translation>bị cấm</translation>
-    </message>
-    <message>
-        <source>not %1</source>
-        <translation>không %1</translation>
-    </message>
-    <message>
-        <source>%1? %2</source>
-        <translation>%1? %2</translation>
-    </message>
-    <message>
-        <source>topics without ACLs</source>
-        <translation>topic không có ACL</translation>
-    </message>
-    <message>
-        <source>groups without ACLs</source>
-        <translation>group không có ACL</translation>
-    </message>
-    <message>
-        <source>transactional IDs without ACLs</source>
-        <translation>transactional ID không có ACL</translation>
-    </message>
-    <message>
-        <source>denied by default</source>
-        <translation>mặc định bị từ chối</translation>
-    </message>
-    <message>
-        <source>Allowed: the principal is in super.users.</source>
-        <translation>Được phép: principal có trong super.users.</translation>
-    </message>
-    <message>
-        <source>Allowed: %1.</source>
-        <translation>Được phép: %1.</translation>
-    </message>
-    <message>
-        <source>Denied: %1.</source>
-        <translation>Bị từ chối: %1.</translation>
-    </message>
-    <message>
-        <source>Denied: no ACL allows this operation.</source>
-        <translation>Bị từ chối: không ACL nào cho phép thao tác này.</translation>
-    </message>
-    <message>
-        <source>Allowed by default: the resource has no ACL.</source>
-        <translation>Mặc định được phép: tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>Denied by default: the resource has no ACL.</source>
-        <translation>Mặc định bị từ chối: tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>Allowed.</source>
-        <translation>Được phép.</translation>
-    </message>
-    <message>
-        <source>Denied.</source>
-        <translation>Bị từ chối.</translation>
-    </message>
-    <message>
-        <source>all (by default)</source>
-        <translation>tất cả (mặc định)</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>all</translation>
-    </message>
-    <message>
-        <source>all except %1</source>
-        <translation>tất cả trừ %1</translation>
-    </message>
-    <message>
-        <source>Principal (127.0.0.1)</source>
-        <translation>Principal (127.0.0.1)</translation>
-    </message>
-</context>
-<context>
-    <name>ui::AccessTest</name>
-    <message>
-        <source>User:alice</source>
-        <translation>User:alice</translation>
-    </message>
-    <message>
-        <source>May</source>
-        <comment>may alice write orders?</comment>
-        <translation>Được phép</translation>
-    </message>
-    <message>
-        <source>from</source>
-        <comment>an address</comment>
-        <translation>từ</translation>
-    </message>
-    <message>
-        <source>Principal</source>
-        <translation>Principal</translation>
-    </message>
-    <message>
-        <source>Operation</source>
-        <translation>Thao tác</translation>
-    </message>
-    <message>
-        <source>Resource type</source>
-        <translation>Loại tài nguyên</translation>
-    </message>
-    <message>
-        <source>Resource name</source>
-        <translation>Tên tài nguyên</translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation>Máy</translation>
-    </message>
-    <message>
-        <source>Enter a principal and a resource to test access.</source>
-        <translation>Nhập principal và tài nguyên để kiểm tra quyền.</translation>
     </message>
 </context>
 <context>
@@ -1576,14 +1576,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
         <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
-    </message>
-    <message>
-        <source>Remove this ACL?</source>
-        <translation>Bỏ ACL này?</translation>
-    </message>
-    <message>
-        <source>Remove ACL</source>
-        <translation>Xóa ACL</translation>
     </message>
     <message>
         <source>The matrix omits some principals or resources. Use the filter or the List view.</source>
@@ -2244,10 +2236,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Áp dụng các thay đổi này cho %1?</translation>
     </message>
     <message>
-        <source>Changing a topic’s retention or cleanup policy can delete records permanently.</source>
-        <translation>Thay đổi chế độ lưu giữ hoặc chính sách dọn dẹp của topic có thể xóa vĩnh viễn các bản ghi.</translation>
-    </message>
-    <message>
         <source>Reading the document…</source>
         <translation>Đang đọc tài liệu…</translation>
     </message>
@@ -2266,6 +2254,12 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Warnings</source>
         <translation>Cảnh báo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) can delete data or lock clients out.</source>
+        <translation>
+            <numerusform>%n thay đổi có thể xóa dữ liệu hoặc chặn client truy cập.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4185,20 +4179,8 @@ rack của controller</translation>
         <translation>Đọc lúc %1</translation>
     </message>
     <message>
-        <source>Delete overrides of %1?</source>
-        <translation>Xóa các giá trị ghi đè của %1?</translation>
-    </message>
-    <message>
-        <source>The keys return to their defaults. A shorter retention deletes records.</source>
-        <translation>Các khóa trở về giá trị mặc định. Thời gian lưu giữ ngắn hơn sẽ xóa bản ghi.</translation>
-    </message>
-    <message>
         <source>Change the retention of %1?</source>
         <translation>Thay đổi chế độ lưu giữ của %1?</translation>
-    </message>
-    <message>
-        <source>Changing %1 can delete records permanently.</source>
-        <translation>Thay đổi %1 có thể xóa vĩnh viễn các bản ghi.</translation>
     </message>
     <message>
         <source>All remote segments of the topic are deleted. This cannot be undone.</source>
@@ -4453,6 +4435,176 @@ rack của controller</translation>
         <source>%1 is a production cluster. Type “%2” to confirm:</source>
         <translation>%1 là cụm production. Hãy gõ “%2” để xác nhận:</translation>
     </message>
+    <message numerus="yes">
+        <source>This creates %Ln internal topic(s). Kafka or a service may then keep its state there, with these settings.</source>
+        <translation>
+            <numerusform>Thao tác này tạo %Ln topic nội bộ. Kafka hoặc một dịch vụ có thể lưu trạng thái ở đó với các thiết lập này.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %Ln topic(s) with all records.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %Ln topic cùng mọi bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes records of %Ln partition(s).</source>
+        <translation>
+            <numerusform>Thao tác này xóa bản ghi của %Ln partition.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This grows the topic to %Ln partition(s). Keys move to other partitions, and it cannot be undone.</source>
+        <translation>
+            <numerusform>Thao tác này tăng topic lên %Ln partition. Các khóa chuyển sang partition khác, và không thể hoàn tác.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This reassigns %Ln partition(s). Replicas that are not in the new assignment are deleted.</source>
+        <translation>
+            <numerusform>Thao tác này gán lại %Ln partition. Các bản sao không có trong phép gán mới sẽ bị xóa.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This runs an unclean election in every offline partition, which can lose records.</source>
+        <translation>Thao tác này bầu leader không sạch cho mọi partition ngoại tuyến, có thể làm mất bản ghi.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs an unclean election in %Ln partition(s), which can lose records.</source>
+        <translation>
+            <numerusform>Thao tác này bầu leader không sạch cho %Ln partition, có thể làm mất bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln config(s), which can delete records or make clients fail.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %Ln cấu hình, có thể xóa bản ghi hoặc làm client gặp lỗi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %Ln group(s) with all committed offsets.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %Ln nhóm cùng mọi offset đã commit.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This replaces %Ln committed offset(s), so the group can skip or repeat records.</source>
+        <translation>
+            <numerusform>Thao tác này thay %Ln offset đã commit, nên nhóm có thể bỏ qua hoặc đọc lại bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This joins %Ln group(s) and commits offsets, so the other members miss those records.</source>
+        <translation>
+            <numerusform>Thao tác này tham gia %Ln nhóm và commit offset, nên các thành viên khác sẽ bỏ lỡ những bản ghi đó.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This writes all records of the input, which can replace or delete the values of existing keys.</source>
+        <translation>Thao tác này ghi mọi bản ghi của đầu vào, có thể thay hoặc xóa giá trị của các khóa hiện có.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This writes %Ln record(s), which can replace or delete the values of existing keys.</source>
+        <translation>
+            <numerusform>Thao tác này ghi %Ln bản ghi, có thể thay hoặc xóa giá trị của các khóa hiện có.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This starts %Ln load generator(s). Consumers of the topic receive the generated records.</source>
+        <translation>
+            <numerusform>Thao tác này khởi động %Ln bộ tạo tải. Các consumer của topic sẽ nhận bản ghi được tạo ra.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This aborts %Ln transaction(s), whose records are discarded.</source>
+        <translation>
+            <numerusform>Thao tác này hủy %Ln giao dịch và loại bỏ các bản ghi của chúng.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This adds %Ln ACL(s). A DENY, or the first ACL of a resource, can lock clients out.</source>
+        <translation>
+            <numerusform>Thao tác này thêm %Ln ACL. Một ACL DENY, hoặc ACL đầu tiên của tài nguyên, có thể chặn client truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This removes %Ln ACL(s), which can lock clients out or admit others.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %Ln ACL, có thể chặn client hoặc cho phép client khác truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln quota(s), which can stall clients or overload the brokers.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %Ln hạn mức, có thể làm client đình trệ hoặc broker quá tải.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes the credentials of %Ln user(s). Any earlier password stops working.</source>
+        <translation>
+            <numerusform>Thao tác này đổi thông tin xác thực của %Ln người dùng. Mật khẩu cũ sẽ hết hiệu lực.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes %Ln user(s), whose clients can no longer log in.</source>
+        <translation>
+            <numerusform>Thao tác này xóa %Ln người dùng, nên client của họ không thể đăng nhập nữa.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This deletes schemas of %Ln subject(s). Records that use them can become unreadable.</source>
+        <translation>
+            <numerusform>Thao tác này xóa schema của %Ln subject. Các bản ghi dùng chúng có thể không đọc được nữa.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln registry setting(s), which can block producers or admit incompatible schemas.</source>
+        <translation>
+            <numerusform>Thao tác này đổi %Ln thiết lập registry, có thể chặn producer hoặc chấp nhận schema không tương thích.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes or deletes %Ln connector(s), so records can be skipped or repeated.</source>
+        <translation>
+            <numerusform>Thao tác này đổi hoặc xóa %Ln connector, nên bản ghi có thể bị bỏ qua hoặc lặp lại.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This runs %Ln SQL statement(s) that cannot be undone.</source>
+        <translation>
+            <numerusform>Thao tác này chạy %Ln câu lệnh SQL không thể hoàn tác.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This applies %Ln change(s) that can delete data or lock clients out.</source>
+        <translation>
+            <numerusform>Thao tác này áp dụng %Ln thay đổi có thể xóa dữ liệu hoặc chặn client truy cập.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %Ln subject(s) into the schema registry.</source>
+        <translation>
+            <numerusform>Thao tác này sao chép %Ln subject vào schema registry.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This copies %Ln topic(s) into the cluster, with any selected offsets, ACLs and schemas.</source>
+        <translation>
+            <numerusform>Thao tác này sao chép %Ln topic vào cụm, cùng các offset, ACL và schema đã chọn.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This can delete data or lock clients out.</source>
+        <translation>Thao tác này có thể xóa dữ liệu hoặc chặn client truy cập.</translation>
+    </message>
+    <message>
+        <source>Change the production cluster %1?</source>
+        <translation>Thay đổi cụm production %1?</translation>
+    </message>
+    <message>
+        <source>Confirm</source>
+        <translation>Xác nhận</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConnectDialog</name>
@@ -4599,10 +4751,6 @@ rack của controller</translation>
         <translation>Production</translation>
     </message>
     <message>
-        <source>Every deletion requires typing the name of what is deleted.</source>
-        <translation>Mỗi lần xóa đều phải gõ tên của thứ bị xóa.</translation>
-    </message>
-    <message>
         <source>Refresh</source>
         <translation>Làm mới</translation>
     </message>
@@ -4661,6 +4809,10 @@ rack của controller</translation>
     <message>
         <source>The brokers are not responding, so the pages show the last known state. %1</source>
         <translation>Các broker không phản hồi, nên các trang hiển thị trạng thái biết được gần nhất. %1</translation>
+    </message>
+    <message>
+        <source>Every change that can lose data or lock clients out requires a typed name.</source>
+        <translation>Mọi thay đổi có thể làm mất dữ liệu hoặc chặn client đều cần nhập tên để xác nhận.</translation>
     </message>
 </context>
 <context>
@@ -5728,10 +5880,6 @@ rack của controller</translation>
         <translation>Chỉ đọc: không bao giờ thay đổi cụm này</translation>
     </message>
     <message>
-        <source>Production: red frame, and typed names for deletions</source>
-        <translation>Production: khung đỏ, và phải gõ tên khi xóa</translation>
-    </message>
-    <message>
         <source>Additional properties</source>
         <translation>Thuộc tính bổ sung</translation>
     </message>
@@ -5750,6 +5898,10 @@ rack của controller</translation>
     <message>
         <source>Optional: user:password</source>
         <translation>Tùy chọn: user:password</translation>
+    </message>
+    <message>
+        <source>Production: red frame, and typed names for risky changes</source>
+        <translation>Production: khung đỏ, và nhập tên khi thay đổi rủi ro</translation>
     </message>
 </context>
 <context>
@@ -6644,6 +6796,17 @@ rack của controller</translation>
     <message>
         <source>Retention per partition</source>
         <translation>Lưu giữ mỗi partition</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CtlProcess</name>
+    <message>
+        <source>ripariumctl ended unexpectedly. Try again.</source>
+        <translation>ripariumctl kết thúc bất thường. Hãy thử lại.</translation>
+    </message>
+    <message>
+        <source>Cannot start ripariumctl. Install it beside riparium or on PATH. After app/run, wait until it is built.</source>
+        <translation>Không thể khởi động ripariumctl. Hãy cài nó cạnh riparium hoặc trong PATH. Nếu dùng app/run, hãy đợi biên dịch xong.</translation>
     </message>
 </context>
 <context>
@@ -7871,6 +8034,10 @@ rack của controller</translation>
         <source>The cluster has not been read yet.</source>
         <translation>Cụm chưa được đọc xong.</translation>
     </message>
+    <message>
+        <source>Continue without these parts</source>
+        <translation>Tiếp tục mà không có các phần này</translation>
+    </message>
 </context>
 <context>
     <name>ui::ExportFormats</name>
@@ -8296,6 +8463,21 @@ rack của controller</translation>
     <message>
         <source>Compatibility with Kafka</source>
         <translation>Tương thích với Kafka</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FileApproval</name>
+    <message>
+        <source>Approve the file&apos;s actions</source>
+        <translation>Phê duyệt các hành động của tệp</translation>
+    </message>
+    <message>
+        <source>%1 does this with your user&apos;s rights. Approve it only if you trust every line.</source>
+        <translation>%1 thực hiện những việc sau với quyền của bạn. Chỉ phê duyệt khi bạn tin cậy từng dòng.</translation>
+    </message>
+    <message>
+        <source>Approve and run</source>
+        <translation>Phê duyệt và chạy</translation>
     </message>
 </context>
 <context>
@@ -9850,6 +10032,220 @@ rack của controller</translation>
     </message>
 </context>
 <context>
+    <name>ui::LabCard</name>
+    <message>
+        <source>Copied</source>
+        <translation>Đã sao chép</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>Bài thực hành</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Tiến độ</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>Gợi ý</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Làm mẫu</translation>
+    </message>
+    <message>
+        <source>Does the task for you, and shows the commands.</source>
+        <translation>Làm nhiệm vụ thay bạn và hiển thị các lệnh.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Tiếp</translation>
+    </message>
+    <message>
+        <source>Copy terminal setup</source>
+        <translation>Chép lệnh cho terminal</translation>
+    </message>
+    <message>
+        <source>Paste it into a terminal to use command-line tools on the lab&apos;s cluster.</source>
+        <translation>Dán vào terminal để dùng các công cụ dòng lệnh với cụm của bài thực hành.</translation>
+    </message>
+    <message>
+        <source>Leave</source>
+        <translation>Rời bài</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s cluster is deleted, and your progress is kept.</source>
+        <translation>Cụm của bài thực hành bị xóa, còn tiến độ của bạn được giữ lại.</translation>
+    </message>
+    <message>
+        <source>Question %1 of %2</source>
+        <translation>Câu hỏi %1/%2</translation>
+    </message>
+    <message>
+        <source>Quiz</source>
+        <translation>Trắc nghiệm</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Câu hỏi</translation>
+    </message>
+    <message>
+        <source>Predict</source>
+        <translation>Dự đoán</translation>
+    </message>
+    <message>
+        <source>Choose an answer.</source>
+        <translation>Hãy chọn một câu trả lời.</translation>
+    </message>
+    <message>
+        <source>**Your answer:** %1</source>
+        <translation>**Bạn chọn:** %1</translation>
+    </message>
+    <message>
+        <source>**Answer:** %1</source>
+        <translation>**Đáp án:** %1</translation>
+    </message>
+    <message>
+        <source>You were right</source>
+        <translation>Bạn đã trả lời đúng</translation>
+    </message>
+    <message>
+        <source>Not quite</source>
+        <translation>Chưa đúng</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>Lời giải</translation>
+    </message>
+    <message>
+        <source>Copy commands</source>
+        <translation>Sao chép các lệnh</translation>
+    </message>
+    <message>
+        <source>Running the solution…</source>
+        <translation>Đang chạy lời giải…</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>Nhiệm vụ</translation>
+    </message>
+    <message>
+        <source>The lab goes on when the task is done.</source>
+        <translation>Bài sẽ tiếp tục khi nhiệm vụ hoàn thành.</translation>
+    </message>
+    <message>
+        <source>Task done</source>
+        <translation>Đã xong nhiệm vụ</translation>
+    </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>Đang đo…</translation>
+    </message>
+    <message>
+        <source>A command failed</source>
+        <translation>Một lệnh đã thất bại</translation>
+    </message>
+    <message>
+        <source>To reset this step, leave the lab and resume it.</source>
+        <translation>Để đặt lại bước này, hãy rời bài rồi tiếp tục lại.</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Bước %1/%2</translation>
+    </message>
+    <message>
+        <source>Starting the lab&apos;s cluster…</source>
+        <translation>Đang khởi động cụm của bài thực hành…</translation>
+    </message>
+    <message>
+        <source>Restoring your progress…</source>
+        <translation>Đang khôi phục tiến độ của bạn…</translation>
+    </message>
+    <message>
+        <source>Preparing the step…</source>
+        <translation>Đang chuẩn bị bước này…</translation>
+    </message>
+    <message>
+        <source>The lab is finished</source>
+        <translation>Đã hoàn thành bài thực hành</translation>
+    </message>
+    <message>
+        <source>Correct answers: %1 of %2</source>
+        <translation>Số câu đúng: %1/%2</translation>
+    </message>
+    <message>
+        <source>The lab has stopped</source>
+        <translation>Bài thực hành đã dừng</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+</context>
+<context>
+    <name>ui::LabsPage</name>
+    <message>
+        <source>Labs</source>
+        <translation>Bài thực hành</translation>
+    </message>
+    <message>
+        <source>Open lab file…</source>
+        <translation>Mở tệp bài thực hành…</translation>
+    </message>
+    <message>
+        <source>Open a lab file</source>
+        <translation>Mở tệp bài thực hành</translation>
+    </message>
+    <message>
+        <source>Lab files (*.yaml *.yml *.json)</source>
+        <translation>Tệp bài thực hành (*.yaml *.yml *.json)</translation>
+    </message>
+    <message>
+        <source>Learn Kafka and Amazon MSK by doing. Each lab has its own temporary cluster. You can leave it and resume later.</source>
+        <translation>Học Kafka và Amazon MSK qua thực hành. Mỗi bài có một cụm tạm thời riêng. Bạn có thể rời bài và tiếp tục sau.</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Steps done: %1 of %2</source>
+        <translation>Đã xong %1/%2 bước</translation>
+    </message>
+    <message>
+        <source>Finished, %1 of %2 correct</source>
+        <translation>Hoàn thành, đúng %1/%2</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 phút</translation>
+    </message>
+    <message>
+        <source>A lab is running. Leave it first.</source>
+        <translation>Một bài thực hành đang chạy. Hãy rời bài đó trước.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Làm lại</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Bắt đầu</translation>
+    </message>
+    <message>
+        <source>Needs a download first: %1</source>
+        <translation>Cần tải xuống trước: %1</translation>
+    </message>
+    <message>
+        <source>The lab needs this component.</source>
+        <translation>Bài thực hành cần thành phần này.</translation>
+    </message>
+</context>
+<context>
     <name>ui::LatencyBar</name>
     <message>
         <source>Latency breakdown</source>
@@ -10529,6 +10925,73 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Records that were written to the topic twice</source>
         <translation>Các bản ghi được ghi vào topic hai lần</translation>
+    </message>
+</context>
+<context>
+    <name>ui::LocalTopic</name>
+    <message>
+        <source>There is no committed record to duplicate. Produce one first.</source>
+        <translation>Không có bản ghi đã commit nào để nhân bản. Hãy ghi một bản ghi trước.</translation>
+    </message>
+    <message>
+        <source>Write a bad record to %1</source>
+        <translation>Ghi một bản ghi lỗi vào %1</translation>
+    </message>
+    <message>
+        <source>It gets the key of the newest record. Undoing faults does not remove it.</source>
+        <translation>Bản ghi này dùng khóa của bản ghi mới nhất. Hoàn tác sự cố không xóa nó.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>Trùng lặp</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>Bị hỏng</translation>
+    </message>
+    <message>
+        <source>Unknown schema ID</source>
+        <translation>ID schema không tồn tại</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Tự động</translation>
+    </message>
+    <message>
+        <source>This would damage the schema registry.</source>
+        <translation>Thao tác này sẽ làm hỏng schema registry.</translation>
+    </message>
+    <message>
+        <source>Write record</source>
+        <translation>Ghi bản ghi</translation>
+    </message>
+    <message>
+        <source>Run retention and compaction on %1</source>
+        <translation>Xóa dữ liệu hết hạn và thu gọn %1</translation>
+    </message>
+    <message>
+        <source>Rolls the active segments, and removes the records that the topic’s configuration allows.</source>
+        <translation>Đóng các segment đang ghi và xóa những bản ghi mà cấu hình của topic cho phép.</translation>
+    </message>
+    <message>
+        <source>Cleaned %1</source>
+        <translation>Đã dọn dẹp %1</translation>
+    </message>
+    <message>
+        <source>Expired offsets: %1. Records removed by compaction: %2. Size removed: %3.</source>
+        <translation>Offset hết hạn: %1. Bản ghi bị xóa khi thu gọn: %2. Dung lượng đã xóa: %3.</translation>
+    </message>
+    <message>
+        <source>Run now</source>
+        <translation>Chạy ngay</translation>
     </message>
 </context>
 <context>
@@ -14877,18 +15340,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>No changes.</source>
         <translation>Không có thay đổi.</translation>
     </message>
-    <message>
-        <source>Remove limits of %1?</source>
-        <translation>Bỏ giới hạn của %1?</translation>
-    </message>
-    <message>
-        <source>The limits that you cleared are removed.</source>
-        <translation>Các giới hạn bạn đã xóa trống sẽ bị bỏ.</translation>
-    </message>
-    <message>
-        <source>Remove limits</source>
-        <translation>Bỏ giới hạn</translation>
-    </message>
 </context>
 <context>
     <name>ui::QuotaPanes</name>
@@ -15053,18 +15504,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Removed the quota of %1.</source>
         <translation>Đã xóa quota của %1.</translation>
-    </message>
-    <message>
-        <source>Remove the quota of %1?</source>
-        <translation>Bỏ quota của %1?</translation>
-    </message>
-    <message>
-        <source>All its limits are removed.</source>
-        <translation>Mọi giới hạn của nó sẽ bị bỏ.</translation>
-    </message>
-    <message>
-        <source>Remove quota</source>
-        <translation>Bỏ quota</translation>
     </message>
     <message>
         <source>No client is throttled.</source>
@@ -16517,14 +16956,6 @@ phút vừa qua</translation>
         <translation>Hãy chọn ít nhất một partition.</translation>
     </message>
     <message>
-        <source>Reset the offsets of %1?</source>
-        <translation>Đặt lại offset của %1?</translation>
-    </message>
-    <message>
-        <source>The committed offsets are replaced. This cannot be undone.</source>
-        <translation>Các offset đã commit sẽ bị thay thế. Không thể hoàn tác.</translation>
-    </message>
-    <message>
         <source>The offsets of %1 are unknown. Try again when its leader responds.</source>
         <translation>Chưa rõ các offset của %1. Hãy thử lại khi leader của nó phản hồi.</translation>
     </message>
@@ -17247,6 +17678,535 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Saved filters</source>
         <translation>Bộ lọc đã lưu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ScenarioCard</name>
+    <message>
+        <source>This cluster detects failures faster than MSK. For Kafka&apos;s timings, copy the command and run it without --data-dir.</source>
+        <translation>Cụm này phát hiện sự cố nhanh hơn MSK. Để dùng thời gian chờ của Kafka, hãy sao chép lệnh và chạy mà không có --data-dir.</translation>
+    </message>
+    <message>
+        <source>Waiting until the application processes records…</source>
+        <translation>Đang đợi ứng dụng xử lý bản ghi…</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Các bước</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Các kiểm tra</translation>
+    </message>
+    <message>
+        <source>The checks follow the last step.</source>
+        <translation>Các kiểm tra chạy sau bước cuối cùng.</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Đang chạy</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Đạt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Không đạt</translation>
+    </message>
+    <message>
+        <source>Invalid</source>
+        <translation>Không hợp lệ</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Bỏ qua</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Đang chờ</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Không đạt: %1</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>Nguyên nhân có thể</translation>
+    </message>
+    <message>
+        <source>First bad record</source>
+        <translation>Bản ghi lỗi đầu tiên</translation>
+    </message>
+    <message>
+        <source>Nothing was checked.</source>
+        <translation>Chưa kiểm tra gì.</translation>
+    </message>
+    <message>
+        <source>%1 · input %2 · output %3 · lag %4</source>
+        <translation>%1 · vào %2 · ra %3 · độ trễ %4</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2</source>
+        <translation>Bước %1/%2</translation>
+    </message>
+    <message>
+        <source>Waiting for the recovery, and comparing the records…</source>
+        <translation>Đang đợi phục hồi và so sánh các bản ghi…</translation>
+    </message>
+    <message>
+        <source>Healing the faults…</source>
+        <translation>Đang gỡ các sự cố…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ScenarioText</name>
+    <message>
+        <source>The producer does not wait for the replicas, so a record is lost if its leader fails. Set acks=all, with min.insync.replicas=2 on the topic.</source>
+        <translation>Producer không chờ các bản sao, nên bản ghi sẽ mất nếu leader của nó gặp sự cố. Hãy đặt acks=all, cùng với min.insync.replicas=2 trên topic.</translation>
+    </message>
+    <message>
+        <source>The application cannot get past a record that it cannot read. Catch the error for each record, and skip the record or send it to a dead letter topic. In Kafka Streams, set deserialization.exception.handler.</source>
+        <translation>Ứng dụng không vượt qua được một bản ghi mà nó không đọc được. Hãy bắt lỗi cho từng bản ghi, rồi bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic. Trong Kafka Streams, hãy đặt deserialization.exception.handler.</translation>
+    </message>
+    <message>
+        <source>No command was given.</source>
+        <translation>Chưa có lệnh nào được cung cấp.</translation>
+    </message>
+    <message>
+        <source>It may be unable to start while a broker is down. List a broker of each AZ in bootstrap.servers, and retry after a timeout.</source>
+        <translation>Có thể ứng dụng không khởi động được khi một broker ngừng hoạt động. Hãy ghi một broker của mỗi AZ vào bootstrap.servers, và thử lại khi hết thời gian chờ.</translation>
+    </message>
+    <message>
+        <source>It probably treats a temporary error as fatal. Retry after timeouts and failed commits, and keep delivery.timeout.ms at 120000 or more.</source>
+        <translation>Có lẽ ứng dụng coi một lỗi tạm thời là lỗi nghiêm trọng. Hãy thử lại khi hết thời gian chờ hoặc commit thất bại, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
+    </message>
+    <message>
+        <source>The cluster refused its login. Fetch a fresh token or password for each login, not only at the start.</source>
+        <translation>Cụm đã từ chối lần đăng nhập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động.</translation>
+    </message>
+    <message>
+        <source>The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.</source>
+        <translation>Cụm đã từ chối một yêu cầu của ứng dụng. Hãy cho phép yêu cầu đó trong ACL hoặc chính sách IAM.</translation>
+    </message>
+    <message>
+        <source>It is still throttled, because one request far exceeded a quota. Lower fetch.max.bytes or batch.size, or raise --recovery-timeout.</source>
+        <translation>Ứng dụng vẫn bị điều tiết vì một yêu cầu đã vượt xa quota. Hãy giảm fetch.max.bytes hoặc batch.size, hoặc tăng --recovery-timeout.</translation>
+    </message>
+    <message>
+        <source>It is connected to no live broker, so it probably knows only the failed one. List a broker of each AZ in bootstrap.servers.</source>
+        <translation>Ứng dụng không kết nối với broker nào đang chạy, nên có lẽ nó chỉ biết broker đã hỏng. Hãy ghi một broker của mỗi AZ vào bootstrap.servers.</translation>
+    </message>
+    <message>
+        <source>It probably still waits for a failed broker or a former member of its group. Lower request.timeout.ms (socket.timeout.ms in librdkafka), metadata.max.age.ms and session.timeout.ms.</source>
+        <translation>Có lẽ ứng dụng vẫn chờ một broker đã hỏng hoặc một thành viên cũ của nhóm. Hãy giảm request.timeout.ms (socket.timeout.ms trong librdkafka), metadata.max.age.ms và session.timeout.ms.</translation>
+    </message>
+    <message>
+        <source>No consumer group was running at the end.</source>
+        <translation>Không có consumer group nào chạy lúc kết thúc.</translation>
+    </message>
+    <message>
+        <source>The consumer has stopped, is too slow, or does not commit. Keep polling after an error, and commit the last offsets too, by hand or with enable.auto.commit. If it is slower than the load, lower --rate.</source>
+        <translation>Consumer đã dừng, quá chậm hoặc không commit. Hãy tiếp tục poll sau khi gặp lỗi, và commit cả các offset cuối, thủ công hoặc bằng enable.auto.commit. Nếu nó chậm hơn tải, hãy giảm --rate.</translation>
+    </message>
+    <message>
+        <source>The consumer may be stuck at the bad record. Skip such a record, or send it to a dead letter topic. Commit its offset too. If the consumer is slower than the load, lower --rate.</source>
+        <translation>Consumer có thể bị kẹt ở bản ghi lỗi. Hãy bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic, và commit cả offset của nó. Nếu consumer chậm hơn tải, hãy giảm --rate.</translation>
+    </message>
+    <message>
+        <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false. If all replicas can lose power at once, also set flush.messages=1.</source>
+        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false. Nếu mọi bản sao có thể mất điện cùng lúc, hãy đặt thêm flush.messages=1.</translation>
+    </message>
+    <message>
+        <source>The application has not caught up. Fix its lag first.</source>
+        <translation>Ứng dụng chưa bắt kịp. Hãy xử lý lag của nó trước.</translation>
+    </message>
+    <message>
+        <source>It probably ignores failed sends, or ends with unsent records. Commit only after flush() has reported no error, and keep delivery.timeout.ms at 120000 or more.</source>
+        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại, hoặc kết thúc khi còn bản ghi chưa gửi. Chỉ commit sau khi flush() không báo lỗi, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
+    </message>
+    <message>
+        <source>It probably commits offsets before their outputs are acknowledged. Set enable.auto.commit=false, and commit after flush() has reported no error.</source>
+        <translation>Có lẽ ứng dụng commit offset trước khi đầu ra được xác nhận. Hãy đặt enable.auto.commit=false, và commit sau khi flush() không báo lỗi.</translation>
+    </message>
+    <message>
+        <source>It probably ignores failed sends. Check the result of each send before you commit, and keep delivery.timeout.ms at 120000 or more. If it drops records on purpose, pass --where.</source>
+        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại. Hãy kiểm tra kết quả của từng lần gửi trước khi commit, và giữ delivery.timeout.ms từ 120000 trở lên. Nếu nó cố ý bỏ bản ghi, hãy dùng --where.</translation>
+    </message>
+    <message>
+        <source>The records were not compared.</source>
+        <translation>Các bản ghi chưa được so sánh.</translation>
+    </message>
+    <message>
+        <source>It needs --input-topic and --output-topic.</source>
+        <translation>Cần có --input-topic và --output-topic.</translation>
+    </message>
+    <message>
+        <source>The producer sent records again that were already written. Set enable.idempotence=true, and leave retries to the client.</source>
+        <translation>Producer đã gửi lại những bản ghi đã được ghi. Hãy đặt enable.idempotence=true, và để client tự thử lại.</translation>
+    </message>
+    <message>
+        <source>Records were processed again. Write outputs and offsets in one transaction, with transactional.id, or with processing.guarantee=exactly_once_v2 in Kafka Streams.</source>
+        <translation>Các bản ghi đã được xử lý lại. Hãy ghi đầu ra và offset trong cùng một giao dịch, bằng transactional.id, hoặc bằng processing.guarantee=exactly_once_v2 trong Kafka Streams.</translation>
+    </message>
+    <message>
+        <source>A retry overtook later records, or records were processed in parallel. Set enable.idempotence=true, and process each key in sequence.</source>
+        <translation>Một lần thử lại đã làm đảo thứ tự, hoặc các bản ghi được xử lý song song. Hãy đặt enable.idempotence=true, và xử lý tuần tự từng khóa.</translation>
+    </message>
+    <message>
+        <source>Members keep leaving and joining. Keep one consumer open across errors, and raise max.poll.interval.ms or lower max.poll.records.</source>
+        <translation>Các thành viên liên tục rời rồi vào lại nhóm. Hãy giữ nguyên một consumer khi gặp lỗi, và tăng max.poll.interval.ms hoặc giảm max.poll.records.</translation>
+    </message>
+    <message>
+        <source>Only fetches were seen, which a client library continues even if the application hangs. Commit offsets, name the output topic, or add --check.</source>
+        <translation>Chỉ thấy các yêu cầu fetch, mà thư viện client vẫn gửi ngay cả khi ứng dụng bị treo. Hãy commit offset, chỉ định topic đầu ra, hoặc thêm --check.</translation>
+    </message>
+    <message>
+        <source>Inputs and outputs were not compared, so the application may still drop or repeat records. Name both topics, or add --check.</source>
+        <translation>Đầu vào và đầu ra chưa được so sánh, nên ứng dụng vẫn có thể làm mất hoặc lặp bản ghi. Hãy chỉ định cả hai topic, hoặc thêm --check.</translation>
+    </message>
+    <message>
+        <source>The brokers restart one after another, as in the maintenance of Amazon MSK.</source>
+        <translation>Các broker lần lượt khởi động lại, như khi Amazon MSK bảo trì.</translation>
+    </message>
+    <message>
+        <source>Restart each broker, and keep it down for 5 seconds</source>
+        <translation>Khởi động lại từng broker và để nó ngừng 5 giây</translation>
+    </message>
+    <message>
+        <source>Wait until the application works</source>
+        <translation>Đợi đến khi ứng dụng hoạt động</translation>
+    </message>
+    <message>
+        <source>An availability zone stops responding, and returns later.</source>
+        <translation>Một vùng sẵn sàng ngừng phản hồi, rồi hoạt động trở lại.</translation>
+    </message>
+    <message>
+        <source>Cut off an AZ that the application depends on</source>
+        <translation>Cô lập một AZ mà ứng dụng phụ thuộc vào</translation>
+    </message>
+    <message>
+        <source>Wait until its broker is fenced</source>
+        <translation>Đợi đến khi broker của AZ đó bị fence</translation>
+    </message>
+    <message>
+        <source>Wait until the application works without that AZ</source>
+        <translation>Đợi đến khi ứng dụng hoạt động mà không có AZ đó</translation>
+    </message>
+    <message>
+        <source>Reconnect the AZ</source>
+        <translation>Kết nối lại AZ</translation>
+    </message>
+    <message>
+        <source>A broker crashes with unreplicated records, and the application restarts while it is down.</source>
+        <translation>Một broker sập khi còn bản ghi chưa được nhân bản, và ứng dụng khởi động lại trong lúc đó.</translation>
+    </message>
+    <message>
+        <source>Hold one write of the output until replication has stopped</source>
+        <translation>Giữ một lần ghi đầu ra cho đến khi việc nhân bản dừng</translation>
+    </message>
+    <message>
+        <source>Wait for that write</source>
+        <translation>Đợi lần ghi đó</translation>
+    </message>
+    <message>
+        <source>Stop replication from the broker&apos;s AZ to the second AZ</source>
+        <translation>Dừng nhân bản từ AZ của broker sang AZ thứ hai</translation>
+    </message>
+    <message>
+        <source>Stop replication from the broker&apos;s AZ to the third AZ</source>
+        <translation>Dừng nhân bản từ AZ của broker sang AZ thứ ba</translation>
+    </message>
+    <message>
+        <source>Kill the broker</source>
+        <translation>Buộc dừng broker</translation>
+    </message>
+    <message>
+        <source>Restore the links</source>
+        <translation>Khôi phục các liên kết</translation>
+    </message>
+    <message>
+        <source>Wait until its partitions have new leaders</source>
+        <translation>Đợi đến khi các partition của nó có leader mới</translation>
+    </message>
+    <message>
+        <source>Restart the application</source>
+        <translation>Khởi động lại ứng dụng</translation>
+    </message>
+    <message>
+        <source>Wait until the application works without the broker</source>
+        <translation>Đợi đến khi ứng dụng hoạt động mà không có broker đó</translation>
+    </message>
+    <message>
+        <source>Start the broker</source>
+        <translation>Khởi động broker</translation>
+    </message>
+    <message>
+        <source>Brokers write records, but some of their acknowledgements never arrive.</source>
+        <translation>Các broker ghi bản ghi, nhưng một số xác nhận không bao giờ đến nơi.</translation>
+    </message>
+    <message>
+        <source>Drop the response to every third write of the output</source>
+        <translation>Cứ ba lần ghi đầu ra thì bỏ một phản hồi</translation>
+    </message>
+    <message>
+        <source>Wait until two responses were dropped</source>
+        <translation>Chờ đến khi hai phản hồi bị bỏ</translation>
+    </message>
+    <message>
+        <source>Remove the rule</source>
+        <translation>Gỡ quy tắc</translation>
+    </message>
+    <message>
+        <source>A quota slows the application down, and a backlog builds up.</source>
+        <translation>Quota làm ứng dụng chậm lại, và dữ liệu tồn đọng tăng dần.</translation>
+    </message>
+    <message>
+        <source>Limit the application to a fraction of its rate</source>
+        <translation>Giới hạn ứng dụng ở một phần tốc độ của nó</translation>
+    </message>
+    <message>
+        <source>Wait until it is throttled</source>
+        <translation>Đợi đến khi ứng dụng bị giới hạn tốc độ</translation>
+    </message>
+    <message>
+        <source>Remove the quota</source>
+        <translation>Gỡ quota</translation>
+    </message>
+    <message>
+        <source>The application&apos;s SASL sessions expire, so it must log in again. Its password or token stays valid.</source>
+        <translation>Các phiên SASL của ứng dụng hết hạn, nên ứng dụng phải đăng nhập lại. Mật khẩu hoặc token của nó vẫn còn hiệu lực.</translation>
+    </message>
+    <message>
+        <source>Delay each login by 200 ms</source>
+        <translation>Làm chậm mỗi lần đăng nhập 200 ms</translation>
+    </message>
+    <message>
+        <source>Let each session expire twice</source>
+        <translation>Để mỗi phiên hết hạn hai lần</translation>
+    </message>
+    <message>
+        <source>The application is killed while it has unwritten outputs, and starts again.</source>
+        <translation>Ứng dụng bị buộc dừng khi còn đầu ra chưa ghi, rồi khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Make the application retry its writes</source>
+        <translation>Buộc ứng dụng thử ghi lại</translation>
+    </message>
+    <message>
+        <source>Wait for longer than the default auto.commit.interval.ms</source>
+        <translation>Đợi lâu hơn auto.commit.interval.ms mặc định</translation>
+    </message>
+    <message>
+        <source>Kill the application</source>
+        <translation>Buộc dừng ứng dụng</translation>
+    </message>
+    <message>
+        <source>Accept writes again</source>
+        <translation>Cho phép ghi trở lại</translation>
+    </message>
+    <message>
+        <source>Start the application</source>
+        <translation>Khởi động ứng dụng</translation>
+    </message>
+    <message>
+        <source>Wait until it works, which can take its session.timeout.ms</source>
+        <translation>Đợi đến khi ứng dụng hoạt động, có thể lâu bằng session.timeout.ms</translation>
+    </message>
+    <message>
+        <source>The input gets a duplicate, a corrupt record and one with an unknown schema.</source>
+        <translation>Đầu vào nhận một bản ghi trùng, một bản ghi hỏng và một bản ghi có schema không xác định.</translation>
+    </message>
+    <message>
+        <source>Write a duplicate</source>
+        <translation>Ghi một bản ghi trùng</translation>
+    </message>
+    <message>
+        <source>Write a corrupt record</source>
+        <translation>Ghi một bản ghi hỏng</translation>
+    </message>
+    <message>
+        <source>Write a record with an unknown schema ID</source>
+        <translation>Ghi một bản ghi có ID schema không xác định</translation>
+    </message>
+    <message>
+        <source>Each of the others that applies to the application, in this order.</source>
+        <translation>Lần lượt từng kịch bản khác áp dụng được cho ứng dụng.</translation>
+    </message>
+    <message>
+        <source>The application stays alive</source>
+        <translation>Ứng dụng không bị dừng</translation>
+    </message>
+    <message>
+        <source>The application keeps working</source>
+        <translation>Ứng dụng tiếp tục hoạt động</translation>
+    </message>
+    <message>
+        <source>The lag returns to zero</source>
+        <translation>Độ trễ trở về 0</translation>
+    </message>
+    <message>
+        <source>No acknowledged record is lost</source>
+        <translation>Không mất bản ghi nào đã được xác nhận</translation>
+    </message>
+    <message>
+        <source>Each input appears at least once</source>
+        <translation>Mỗi đầu vào xuất hiện ít nhất một lần</translation>
+    </message>
+    <message>
+        <source>Each input appears exactly once</source>
+        <translation>Mỗi đầu vào xuất hiện đúng một lần</translation>
+    </message>
+    <message>
+        <source>Each output appears only once</source>
+        <translation>Mỗi đầu ra chỉ xuất hiện một lần</translation>
+    </message>
+    <message>
+        <source>The records of each key stay in order</source>
+        <translation>Các bản ghi của mỗi khóa giữ đúng thứ tự</translation>
+    </message>
+    <message>
+        <source>There is no rebalance storm</source>
+        <translation>Không có rebalance dồn dập</translation>
+    </message>
+    <message>
+        <source>This scenario needs the application&apos;s input topic (--input-topic).</source>
+        <translation>Kịch bản này cần topic đầu vào của ứng dụng (--input-topic).</translation>
+    </message>
+    <message>
+        <source>This scenario needs the application&apos;s output topic (--output-topic).</source>
+        <translation>Kịch bản này cần topic đầu ra của ứng dụng (--output-topic).</translation>
+    </message>
+    <message>
+        <source>This scenario needs the application&apos;s command.</source>
+        <translation>Kịch bản này cần lệnh chạy ứng dụng.</translation>
+    </message>
+    <message>
+        <source>This scenario needs a cluster with three AZs.</source>
+        <translation>Kịch bản này cần một cụm có ba AZ.</translation>
+    </message>
+    <message>
+        <source>This scenario needs an application that logs in with SCRAM or IAM (--listeners scram, or --aws).</source>
+        <translation>Kịch bản này cần ứng dụng đăng nhập bằng SCRAM hoặc IAM (--listeners scram hoặc --aws).</translation>
+    </message>
+    <message>
+        <source>The run was interrupted.</source>
+        <translation>Lần chạy đã bị ngắt.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ScenariosPage</name>
+    <message>
+        <source>The faults were saved as %1, which is now the selected scenario.</source>
+        <translation>Các sự cố đã được lưu vào %1, và kịch bản này đang được chọn.</translation>
+    </message>
+    <message>
+        <source>Save faults as scenario…</source>
+        <translation>Lưu sự cố thành kịch bản…</translation>
+    </message>
+    <message>
+        <source>Copy command</source>
+        <translation>Sao chép lệnh</translation>
+    </message>
+    <message>
+        <source>Open report</source>
+        <translation>Mở báo cáo</translation>
+    </message>
+    <message>
+        <source>No browser was found. The report is %1.</source>
+        <translation>Không tìm thấy trình duyệt. Báo cáo nằm ở %1.</translation>
+    </message>
+    <message>
+        <source>Stop scenario</source>
+        <translation>Dừng kịch bản</translation>
+    </message>
+    <message>
+        <source>Run scenario</source>
+        <translation>Chạy kịch bản</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>Kịch bản</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>Kịch bản</translation>
+    </message>
+    <message>
+        <source>Open file…</source>
+        <translation>Mở tệp…</translation>
+    </message>
+    <message>
+        <source>Open a scenario file</source>
+        <translation>Mở tệp kịch bản</translation>
+    </message>
+    <message>
+        <source>Scenario files (*.yaml *.yml *.json)</source>
+        <translation>Tệp kịch bản (*.yaml *.yml *.json)</translation>
+    </message>
+    <message>
+        <source>Input topic</source>
+        <translation>Topic đầu vào</translation>
+    </message>
+    <message>
+        <source>The application reads this topic. The scenario writes sample orders to it.</source>
+        <translation>Ứng dụng đọc topic này. Kịch bản ghi các đơn hàng mẫu vào đó.</translation>
+    </message>
+    <message>
+        <source>Output topic</source>
+        <translation>Topic đầu ra</translation>
+    </message>
+    <message>
+        <source>The application writes this topic. Each input must appear in it.</source>
+        <translation>Ứng dụng ghi vào topic này. Mỗi đầu vào phải xuất hiện trong đó.</translation>
+    </message>
+    <message>
+        <source>ID field</source>
+        <translation>Trường ID</translation>
+    </message>
+    <message>
+        <source>The JSON path that identifies a record in both topics, or the word key.</source>
+        <translation>Đường dẫn JSON nhận diện một bản ghi trong cả hai topic, hoặc từ key.</translation>
+    </message>
+    <message>
+        <source>Application command</source>
+        <translation>Lệnh chạy ứng dụng</translation>
+    </message>
+    <message>
+        <source>A shell runs it with KAFKA_BOOTSTRAP_SERVERS. Leave it empty if the application already runs.</source>
+        <translation>Shell chạy lệnh với KAFKA_BOOTSTRAP_SERVERS. Để trống nếu ứng dụng đang chạy.</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>A scenario is running.</source>
+        <translation>Một kịch bản đang chạy.</translation>
+    </message>
+    <message>
+        <source>Not set</source>
+        <translation>Chưa đặt</translation>
+    </message>
+    <message>
+        <source>Choose a scenario first.</source>
+        <translation>Hãy chọn một kịch bản trước.</translation>
+    </message>
+    <message>
+        <source>A run writes its report when it ends.</source>
+        <translation>Báo cáo được ghi khi lần chạy kết thúc.</translation>
+    </message>
+    <message>
+        <source>No fault was injected since the cluster&apos;s start or the last scenario. Use the Faults menu first.</source>
+        <translation>Chưa có sự cố nào được tạo từ khi cụm khởi động hoặc từ kịch bản gần nhất. Hãy dùng menu Sự cố trước.</translation>
+    </message>
+    <message>
+        <source>Save faults as scenario</source>
+        <translation>Lưu sự cố thành kịch bản</translation>
+    </message>
+    <message>
+        <source>Not all scenarios passed. Their results are below.</source>
+        <translation>Có kịch bản không đạt. Kết quả ở bên dưới.</translation>
     </message>
 </context>
 <context>
@@ -18558,6 +19518,13 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SessionBridge</name>
+    <message>
+        <source>Cancelled. The change was not made.</source>
+        <translation>Đã hủy. Thay đổi không được thực hiện.</translation>
+    </message>
+</context>
+<context>
     <name>ui::SettingField</name>
     <message>
         <source>Show suggested values</source>
@@ -19159,10 +20126,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Không có câu lệnh nào đang chạy.</translation>
     </message>
     <message>
-        <source>Run DROP or TERMINATE?</source>
-        <translation>Chạy DROP hoặc TERMINATE?</translation>
-    </message>
-    <message>
         <source>Line %1, column %2: %3</source>
         <translation>Dòng %1, cột %2: %3</translation>
     </message>
@@ -19213,6 +20176,12 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Could not read %1: %2</source>
         <translation>Không đọc được %1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Run %n statement(s) that cannot be undone?</source>
+        <translation>
+            <numerusform>Chạy %n câu lệnh không thể hoàn tác?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20859,14 +21828,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Closed segments are copied to the remote store. They leave the brokers after the local retention, and are deleted after the total retention.</source>
         <translation>Segment đã đóng được sao chép sang kho từ xa. Chúng rời broker sau thời hạn giữ cục bộ và bị xóa sau tổng thời hạn giữ.</translation>
     </message>
-    <message>
-        <source>Change the retention of %1?</source>
-        <translation>Thay đổi chế độ lưu giữ của %1?</translation>
-    </message>
-    <message>
-        <source>A shorter retention deletes records permanently.</source>
-        <translation>Thời hạn giữ ngắn hơn sẽ xóa vĩnh viễn bản ghi.</translation>
-    </message>
 </context>
 <context>
     <name>ui::TopicsModel</name>
@@ -21052,775 +22013,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>%1 internal hidden</source>
         <translation>ẩn %1 nội bộ</translation>
-    </message>
-</context>
-<context>
-    <name>ui::CtlProcess</name>
-    <message>
-        <source>ripariumctl ended unexpectedly. Try again.</source>
-        <translation>ripariumctl kết thúc bất thường. Hãy thử lại.</translation>
-    </message>
-    <message>
-        <source>Cannot start ripariumctl. Install it beside riparium or on PATH. After app/run, wait until it is built.</source>
-        <translation>Không thể khởi động ripariumctl. Hãy cài nó cạnh riparium hoặc trong PATH. Nếu dùng app/run, hãy đợi biên dịch xong.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FileApproval</name>
-    <message>
-        <source>Approve the file&apos;s actions</source>
-        <translation>Phê duyệt các hành động của tệp</translation>
-    </message>
-    <message>
-        <source>%1 does this with your user&apos;s rights. Approve it only if you trust every line.</source>
-        <translation>%1 thực hiện những việc sau với quyền của bạn. Chỉ phê duyệt khi bạn tin cậy từng dòng.</translation>
-    </message>
-    <message>
-        <source>Approve and run</source>
-        <translation>Phê duyệt và chạy</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LabCard</name>
-    <message>
-        <source>Copied</source>
-        <translation>Đã sao chép</translation>
-    </message>
-    <message>
-        <source>Lab</source>
-        <translation>Bài thực hành</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Tiến độ</translation>
-    </message>
-    <message>
-        <source>Hint</source>
-        <translation>Gợi ý</translation>
-    </message>
-    <message>
-        <source>Show me</source>
-        <translation>Làm mẫu</translation>
-    </message>
-    <message>
-        <source>Does the task for you, and shows the commands.</source>
-        <translation>Làm nhiệm vụ thay bạn và hiển thị các lệnh.</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>Tiếp</translation>
-    </message>
-    <message>
-        <source>Copy terminal setup</source>
-        <translation>Chép lệnh cho terminal</translation>
-    </message>
-    <message>
-        <source>Paste it into a terminal to use command-line tools on the lab&apos;s cluster.</source>
-        <translation>Dán vào terminal để dùng các công cụ dòng lệnh với cụm của bài thực hành.</translation>
-    </message>
-    <message>
-        <source>Leave</source>
-        <translation>Rời bài</translation>
-    </message>
-    <message>
-        <source>The lab&apos;s cluster is deleted, and your progress is kept.</source>
-        <translation>Cụm của bài thực hành bị xóa, còn tiến độ của bạn được giữ lại.</translation>
-    </message>
-    <message>
-        <source>Question %1 of %2</source>
-        <translation>Câu hỏi %1/%2</translation>
-    </message>
-    <message>
-        <source>Quiz</source>
-        <translation>Trắc nghiệm</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>Câu hỏi</translation>
-    </message>
-    <message>
-        <source>Predict</source>
-        <translation>Dự đoán</translation>
-    </message>
-    <message>
-        <source>Choose an answer.</source>
-        <translation>Hãy chọn một câu trả lời.</translation>
-    </message>
-    <message>
-        <source>**Your answer:** %1</source>
-        <translation>**Bạn chọn:** %1</translation>
-    </message>
-    <message>
-        <source>**Answer:** %1</source>
-        <translation>**Đáp án:** %1</translation>
-    </message>
-    <message>
-        <source>You were right</source>
-        <translation>Bạn đã trả lời đúng</translation>
-    </message>
-    <message>
-        <source>Not quite</source>
-        <translation>Chưa đúng</translation>
-    </message>
-    <message>
-        <source>Solution</source>
-        <translation>Lời giải</translation>
-    </message>
-    <message>
-        <source>Copy commands</source>
-        <translation>Sao chép các lệnh</translation>
-    </message>
-    <message>
-        <source>Running the solution…</source>
-        <translation>Đang chạy lời giải…</translation>
-    </message>
-    <message>
-        <source>Task</source>
-        <translation>Nhiệm vụ</translation>
-    </message>
-    <message>
-        <source>The lab goes on when the task is done.</source>
-        <translation>Bài sẽ tiếp tục khi nhiệm vụ hoàn thành.</translation>
-    </message>
-    <message>
-        <source>Task done</source>
-        <translation>Đã xong nhiệm vụ</translation>
-    </message>
-    <message>
-        <source>Measuring…</source>
-        <translation>Đang đo…</translation>
-    </message>
-    <message>
-        <source>A command failed</source>
-        <translation>Một lệnh đã thất bại</translation>
-    </message>
-    <message>
-        <source>To reset this step, leave the lab and resume it.</source>
-        <translation>Để đặt lại bước này, hãy rời bài rồi tiếp tục lại.</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2</source>
-        <translation>Bước %1/%2</translation>
-    </message>
-    <message>
-        <source>Starting the lab&apos;s cluster…</source>
-        <translation>Đang khởi động cụm của bài thực hành…</translation>
-    </message>
-    <message>
-        <source>Restoring your progress…</source>
-        <translation>Đang khôi phục tiến độ của bạn…</translation>
-    </message>
-    <message>
-        <source>Preparing the step…</source>
-        <translation>Đang chuẩn bị bước này…</translation>
-    </message>
-    <message>
-        <source>The lab is finished</source>
-        <translation>Đã hoàn thành bài thực hành</translation>
-    </message>
-    <message>
-        <source>Correct answers: %1 of %2</source>
-        <translation>Số câu đúng: %1/%2</translation>
-    </message>
-    <message>
-        <source>The lab has stopped</source>
-        <translation>Bài thực hành đã dừng</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Đóng</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LabsPage</name>
-    <message>
-        <source>Labs</source>
-        <translation>Bài thực hành</translation>
-    </message>
-    <message>
-        <source>Open lab file…</source>
-        <translation>Mở tệp bài thực hành…</translation>
-    </message>
-    <message>
-        <source>Open a lab file</source>
-        <translation>Mở tệp bài thực hành</translation>
-    </message>
-    <message>
-        <source>Lab files (*.yaml *.yml *.json)</source>
-        <translation>Tệp bài thực hành (*.yaml *.yml *.json)</translation>
-    </message>
-    <message>
-        <source>Learn Kafka and Amazon MSK by doing. Each lab has its own temporary cluster. You can leave it and resume later.</source>
-        <translation>Học Kafka và Amazon MSK qua thực hành. Mỗi bài có một cụm tạm thời riêng. Bạn có thể rời bài và tiếp tục sau.</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>Steps done: %1 of %2</source>
-        <translation>Đã xong %1/%2 bước</translation>
-    </message>
-    <message>
-        <source>Finished, %1 of %2 correct</source>
-        <translation>Hoàn thành, đúng %1/%2</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 phút</translation>
-    </message>
-    <message>
-        <source>A lab is running. Leave it first.</source>
-        <translation>Một bài thực hành đang chạy. Hãy rời bài đó trước.</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Làm lại</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Tiếp tục</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Bắt đầu</translation>
-    </message>
-    <message>
-        <source>Needs a download first: %1</source>
-        <translation>Cần tải xuống trước: %1</translation>
-    </message>
-    <message>
-        <source>The lab needs this component.</source>
-        <translation>Bài thực hành cần thành phần này.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ScenarioCard</name>
-    <message>
-        <source>This cluster detects failures faster than MSK. For Kafka&apos;s timings, copy the command and run it without --data-dir.</source>
-        <translation>Cụm này phát hiện sự cố nhanh hơn MSK. Để dùng thời gian chờ của Kafka, hãy sao chép lệnh và chạy mà không có --data-dir.</translation>
-    </message>
-    <message>
-        <source>Waiting until the application processes records…</source>
-        <translation>Đang đợi ứng dụng xử lý bản ghi…</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Các bước</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>Các kiểm tra</translation>
-    </message>
-    <message>
-        <source>The checks follow the last step.</source>
-        <translation>Các kiểm tra chạy sau bước cuối cùng.</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>Đang chạy</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>Đạt</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Không đạt</translation>
-    </message>
-    <message>
-        <source>Invalid</source>
-        <translation>Không hợp lệ</translation>
-    </message>
-    <message>
-        <source>Skipped</source>
-        <translation>Bỏ qua</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>Đang chờ</translation>
-    </message>
-    <message>
-        <source>Failed: %1</source>
-        <translation>Không đạt: %1</translation>
-    </message>
-    <message>
-        <source>Likely cause</source>
-        <translation>Nguyên nhân có thể</translation>
-    </message>
-    <message>
-        <source>First bad record</source>
-        <translation>Bản ghi lỗi đầu tiên</translation>
-    </message>
-    <message>
-        <source>Nothing was checked.</source>
-        <translation>Chưa kiểm tra gì.</translation>
-    </message>
-    <message>
-        <source>%1 · input %2 · output %3 · lag %4</source>
-        <translation>%1 · vào %2 · ra %3 · độ trễ %4</translation>
-    </message>
-    <message>
-        <source>Step %1 of %2</source>
-        <translation>Bước %1/%2</translation>
-    </message>
-    <message>
-        <source>Waiting for the recovery, and comparing the records…</source>
-        <translation>Đang đợi phục hồi và so sánh các bản ghi…</translation>
-    </message>
-    <message>
-        <source>Healing the faults…</source>
-        <translation>Đang gỡ các sự cố…</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ScenarioText</name>
-    <message>
-        <source>The producer does not wait for the replicas, so a record is lost if its leader fails. Set acks=all, with min.insync.replicas=2 on the topic.</source>
-        <translation>Producer không chờ các bản sao, nên bản ghi sẽ mất nếu leader của nó gặp sự cố. Hãy đặt acks=all, cùng với min.insync.replicas=2 trên topic.</translation>
-    </message>
-    <message>
-        <source>The application cannot get past a record that it cannot read. Catch the error for each record, and skip the record or send it to a dead letter topic. In Kafka Streams, set deserialization.exception.handler.</source>
-        <translation>Ứng dụng không vượt qua được một bản ghi mà nó không đọc được. Hãy bắt lỗi cho từng bản ghi, rồi bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic. Trong Kafka Streams, hãy đặt deserialization.exception.handler.</translation>
-    </message>
-    <message>
-        <source>No command was given.</source>
-        <translation>Chưa có lệnh nào được cung cấp.</translation>
-    </message>
-    <message>
-        <source>It may be unable to start while a broker is down. List a broker of each AZ in bootstrap.servers, and retry after a timeout.</source>
-        <translation>Có thể ứng dụng không khởi động được khi một broker ngừng hoạt động. Hãy ghi một broker của mỗi AZ vào bootstrap.servers, và thử lại khi hết thời gian chờ.</translation>
-    </message>
-    <message>
-        <source>It probably treats a temporary error as fatal. Retry after timeouts and failed commits, and keep delivery.timeout.ms at 120000 or more.</source>
-        <translation>Có lẽ ứng dụng coi một lỗi tạm thời là lỗi nghiêm trọng. Hãy thử lại khi hết thời gian chờ hoặc commit thất bại, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
-    </message>
-    <message>
-        <source>The cluster refused its login. Fetch a fresh token or password for each login, not only at the start.</source>
-        <translation>Cụm đã từ chối lần đăng nhập của ứng dụng. Hãy lấy token hoặc mật khẩu mới cho mỗi lần đăng nhập, không chỉ lúc khởi động.</translation>
-    </message>
-    <message>
-        <source>The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.</source>
-        <translation>Cụm đã từ chối một yêu cầu của ứng dụng. Hãy cho phép yêu cầu đó trong ACL hoặc chính sách IAM.</translation>
-    </message>
-    <message>
-        <source>It is still throttled, because one request far exceeded a quota. Lower fetch.max.bytes or batch.size, or raise --recovery-timeout.</source>
-        <translation>Ứng dụng vẫn bị điều tiết vì một yêu cầu đã vượt xa quota. Hãy giảm fetch.max.bytes hoặc batch.size, hoặc tăng --recovery-timeout.</translation>
-    </message>
-    <message>
-        <source>It is connected to no live broker, so it probably knows only the failed one. List a broker of each AZ in bootstrap.servers.</source>
-        <translation>Ứng dụng không kết nối với broker nào đang chạy, nên có lẽ nó chỉ biết broker đã hỏng. Hãy ghi một broker của mỗi AZ vào bootstrap.servers.</translation>
-    </message>
-    <message>
-        <source>It probably still waits for a failed broker or a former member of its group. Lower request.timeout.ms (socket.timeout.ms in librdkafka), metadata.max.age.ms and session.timeout.ms.</source>
-        <translation>Có lẽ ứng dụng vẫn chờ một broker đã hỏng hoặc một thành viên cũ của nhóm. Hãy giảm request.timeout.ms (socket.timeout.ms trong librdkafka), metadata.max.age.ms và session.timeout.ms.</translation>
-    </message>
-    <message>
-        <source>No consumer group was running at the end.</source>
-        <translation>Không có consumer group nào chạy lúc kết thúc.</translation>
-    </message>
-    <message>
-        <source>The consumer has stopped, is too slow, or does not commit. Keep polling after an error, and commit the last offsets too, by hand or with enable.auto.commit. If it is slower than the load, lower --rate.</source>
-        <translation>Consumer đã dừng, quá chậm hoặc không commit. Hãy tiếp tục poll sau khi gặp lỗi, và commit cả các offset cuối, thủ công hoặc bằng enable.auto.commit. Nếu nó chậm hơn tải, hãy giảm --rate.</translation>
-    </message>
-    <message>
-        <source>The consumer may be stuck at the bad record. Skip such a record, or send it to a dead letter topic. Commit its offset too. If the consumer is slower than the load, lower --rate.</source>
-        <translation>Consumer có thể bị kẹt ở bản ghi lỗi. Hãy bỏ qua bản ghi đó hoặc gửi nó tới một dead letter topic, và commit cả offset của nó. Nếu consumer chậm hơn tải, hãy giảm --rate.</translation>
-    </message>
-    <message>
-        <source>A replica that lacked them became the leader. Use a replication factor of 3, min.insync.replicas=2 and unclean.leader.election.enable=false. If all replicas can lose power at once, also set flush.messages=1.</source>
-        <translation>Một bản sao thiếu các bản ghi đó đã trở thành leader. Hãy dùng replication factor 3, min.insync.replicas=2 và unclean.leader.election.enable=false. Nếu mọi bản sao có thể mất điện cùng lúc, hãy đặt thêm flush.messages=1.</translation>
-    </message>
-    <message>
-        <source>The application has not caught up. Fix its lag first.</source>
-        <translation>Ứng dụng chưa bắt kịp. Hãy xử lý lag của nó trước.</translation>
-    </message>
-    <message>
-        <source>It probably ignores failed sends, or ends with unsent records. Commit only after flush() has reported no error, and keep delivery.timeout.ms at 120000 or more.</source>
-        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại, hoặc kết thúc khi còn bản ghi chưa gửi. Chỉ commit sau khi flush() không báo lỗi, và giữ delivery.timeout.ms từ 120000 trở lên.</translation>
-    </message>
-    <message>
-        <source>It probably commits offsets before their outputs are acknowledged. Set enable.auto.commit=false, and commit after flush() has reported no error.</source>
-        <translation>Có lẽ ứng dụng commit offset trước khi đầu ra được xác nhận. Hãy đặt enable.auto.commit=false, và commit sau khi flush() không báo lỗi.</translation>
-    </message>
-    <message>
-        <source>It probably ignores failed sends. Check the result of each send before you commit, and keep delivery.timeout.ms at 120000 or more. If it drops records on purpose, pass --where.</source>
-        <translation>Có lẽ ứng dụng bỏ qua các lần gửi thất bại. Hãy kiểm tra kết quả của từng lần gửi trước khi commit, và giữ delivery.timeout.ms từ 120000 trở lên. Nếu nó cố ý bỏ bản ghi, hãy dùng --where.</translation>
-    </message>
-    <message>
-        <source>The records were not compared.</source>
-        <translation>Các bản ghi chưa được so sánh.</translation>
-    </message>
-    <message>
-        <source>It needs --input-topic and --output-topic.</source>
-        <translation>Cần có --input-topic và --output-topic.</translation>
-    </message>
-    <message>
-        <source>The producer sent records again that were already written. Set enable.idempotence=true, and leave retries to the client.</source>
-        <translation>Producer đã gửi lại những bản ghi đã được ghi. Hãy đặt enable.idempotence=true, và để client tự thử lại.</translation>
-    </message>
-    <message>
-        <source>Records were processed again. Write outputs and offsets in one transaction, with transactional.id, or with processing.guarantee=exactly_once_v2 in Kafka Streams.</source>
-        <translation>Các bản ghi đã được xử lý lại. Hãy ghi đầu ra và offset trong cùng một giao dịch, bằng transactional.id, hoặc bằng processing.guarantee=exactly_once_v2 trong Kafka Streams.</translation>
-    </message>
-    <message>
-        <source>A retry overtook later records, or records were processed in parallel. Set enable.idempotence=true, and process each key in sequence.</source>
-        <translation>Một lần thử lại đã làm đảo thứ tự, hoặc các bản ghi được xử lý song song. Hãy đặt enable.idempotence=true, và xử lý tuần tự từng khóa.</translation>
-    </message>
-    <message>
-        <source>Members keep leaving and joining. Keep one consumer open across errors, and raise max.poll.interval.ms or lower max.poll.records.</source>
-        <translation>Các thành viên liên tục rời rồi vào lại nhóm. Hãy giữ nguyên một consumer khi gặp lỗi, và tăng max.poll.interval.ms hoặc giảm max.poll.records.</translation>
-    </message>
-    <message>
-        <source>Only fetches were seen, which a client library continues even if the application hangs. Commit offsets, name the output topic, or add --check.</source>
-        <translation>Chỉ thấy các yêu cầu fetch, mà thư viện client vẫn gửi ngay cả khi ứng dụng bị treo. Hãy commit offset, chỉ định topic đầu ra, hoặc thêm --check.</translation>
-    </message>
-    <message>
-        <source>Inputs and outputs were not compared, so the application may still drop or repeat records. Name both topics, or add --check.</source>
-        <translation>Đầu vào và đầu ra chưa được so sánh, nên ứng dụng vẫn có thể làm mất hoặc lặp bản ghi. Hãy chỉ định cả hai topic, hoặc thêm --check.</translation>
-    </message>
-    <message>
-        <source>The brokers restart one after another, as in the maintenance of Amazon MSK.</source>
-        <translation>Các broker lần lượt khởi động lại, như khi Amazon MSK bảo trì.</translation>
-    </message>
-    <message>
-        <source>Restart each broker, and keep it down for 5 seconds</source>
-        <translation>Khởi động lại từng broker và để nó ngừng 5 giây</translation>
-    </message>
-    <message>
-        <source>Wait until the application works</source>
-        <translation>Đợi đến khi ứng dụng hoạt động</translation>
-    </message>
-    <message>
-        <source>An availability zone stops responding, and returns later.</source>
-        <translation>Một vùng sẵn sàng ngừng phản hồi, rồi hoạt động trở lại.</translation>
-    </message>
-    <message>
-        <source>Cut off an AZ that the application depends on</source>
-        <translation>Cô lập một AZ mà ứng dụng phụ thuộc vào</translation>
-    </message>
-    <message>
-        <source>Wait until its broker is fenced</source>
-        <translation>Đợi đến khi broker của AZ đó bị fence</translation>
-    </message>
-    <message>
-        <source>Wait until the application works without that AZ</source>
-        <translation>Đợi đến khi ứng dụng hoạt động mà không có AZ đó</translation>
-    </message>
-    <message>
-        <source>Reconnect the AZ</source>
-        <translation>Kết nối lại AZ</translation>
-    </message>
-    <message>
-        <source>A broker crashes with unreplicated records, and the application restarts while it is down.</source>
-        <translation>Một broker sập khi còn bản ghi chưa được nhân bản, và ứng dụng khởi động lại trong lúc đó.</translation>
-    </message>
-    <message>
-        <source>Hold one write of the output until replication has stopped</source>
-        <translation>Giữ một lần ghi đầu ra cho đến khi việc nhân bản dừng</translation>
-    </message>
-    <message>
-        <source>Wait for that write</source>
-        <translation>Đợi lần ghi đó</translation>
-    </message>
-    <message>
-        <source>Stop replication from the broker&apos;s AZ to the second AZ</source>
-        <translation>Dừng nhân bản từ AZ của broker sang AZ thứ hai</translation>
-    </message>
-    <message>
-        <source>Stop replication from the broker&apos;s AZ to the third AZ</source>
-        <translation>Dừng nhân bản từ AZ của broker sang AZ thứ ba</translation>
-    </message>
-    <message>
-        <source>Kill the broker</source>
-        <translation>Buộc dừng broker</translation>
-    </message>
-    <message>
-        <source>Restore the links</source>
-        <translation>Khôi phục các liên kết</translation>
-    </message>
-    <message>
-        <source>Wait until its partitions have new leaders</source>
-        <translation>Đợi đến khi các partition của nó có leader mới</translation>
-    </message>
-    <message>
-        <source>Restart the application</source>
-        <translation>Khởi động lại ứng dụng</translation>
-    </message>
-    <message>
-        <source>Wait until the application works without the broker</source>
-        <translation>Đợi đến khi ứng dụng hoạt động mà không có broker đó</translation>
-    </message>
-    <message>
-        <source>Start the broker</source>
-        <translation>Khởi động broker</translation>
-    </message>
-    <message>
-        <source>Brokers write records, but some of their acknowledgements never arrive.</source>
-        <translation>Các broker ghi bản ghi, nhưng một số xác nhận không bao giờ đến nơi.</translation>
-    </message>
-    <message>
-        <source>Drop the response to every third write of the output</source>
-        <translation>Cứ ba lần ghi đầu ra thì bỏ một phản hồi</translation>
-    </message>
-    <message>
-        <source>Wait until two responses were dropped</source>
-        <translation>Chờ đến khi hai phản hồi bị bỏ</translation>
-    </message>
-    <message>
-        <source>Remove the rule</source>
-        <translation>Gỡ quy tắc</translation>
-    </message>
-    <message>
-        <source>A quota slows the application down, and a backlog builds up.</source>
-        <translation>Quota làm ứng dụng chậm lại, và dữ liệu tồn đọng tăng dần.</translation>
-    </message>
-    <message>
-        <source>Limit the application to a fraction of its rate</source>
-        <translation>Giới hạn ứng dụng ở một phần tốc độ của nó</translation>
-    </message>
-    <message>
-        <source>Wait until it is throttled</source>
-        <translation>Đợi đến khi ứng dụng bị giới hạn tốc độ</translation>
-    </message>
-    <message>
-        <source>Remove the quota</source>
-        <translation>Gỡ quota</translation>
-    </message>
-    <message>
-        <source>The application&apos;s SASL sessions expire, so it must log in again. Its password or token stays valid.</source>
-        <translation>Các phiên SASL của ứng dụng hết hạn, nên ứng dụng phải đăng nhập lại. Mật khẩu hoặc token của nó vẫn còn hiệu lực.</translation>
-    </message>
-    <message>
-        <source>Delay each login by 200 ms</source>
-        <translation>Làm chậm mỗi lần đăng nhập 200 ms</translation>
-    </message>
-    <message>
-        <source>Let each session expire twice</source>
-        <translation>Để mỗi phiên hết hạn hai lần</translation>
-    </message>
-    <message>
-        <source>The application is killed while it has unwritten outputs, and starts again.</source>
-        <translation>Ứng dụng bị buộc dừng khi còn đầu ra chưa ghi, rồi khởi động lại.</translation>
-    </message>
-    <message>
-        <source>Make the application retry its writes</source>
-        <translation>Buộc ứng dụng thử ghi lại</translation>
-    </message>
-    <message>
-        <source>Wait for longer than the default auto.commit.interval.ms</source>
-        <translation>Đợi lâu hơn auto.commit.interval.ms mặc định</translation>
-    </message>
-    <message>
-        <source>Kill the application</source>
-        <translation>Buộc dừng ứng dụng</translation>
-    </message>
-    <message>
-        <source>Accept writes again</source>
-        <translation>Cho phép ghi trở lại</translation>
-    </message>
-    <message>
-        <source>Start the application</source>
-        <translation>Khởi động ứng dụng</translation>
-    </message>
-    <message>
-        <source>Wait until it works, which can take its session.timeout.ms</source>
-        <translation>Đợi đến khi ứng dụng hoạt động, có thể lâu bằng session.timeout.ms</translation>
-    </message>
-    <message>
-        <source>The input gets a duplicate, a corrupt record and one with an unknown schema.</source>
-        <translation>Đầu vào nhận một bản ghi trùng, một bản ghi hỏng và một bản ghi có schema không xác định.</translation>
-    </message>
-    <message>
-        <source>Write a duplicate</source>
-        <translation>Ghi một bản ghi trùng</translation>
-    </message>
-    <message>
-        <source>Write a corrupt record</source>
-        <translation>Ghi một bản ghi hỏng</translation>
-    </message>
-    <message>
-        <source>Write a record with an unknown schema ID</source>
-        <translation>Ghi một bản ghi có ID schema không xác định</translation>
-    </message>
-    <message>
-        <source>Each of the others that applies to the application, in this order.</source>
-        <translation>Lần lượt từng kịch bản khác áp dụng được cho ứng dụng.</translation>
-    </message>
-    <message>
-        <source>The application stays alive</source>
-        <translation>Ứng dụng không bị dừng</translation>
-    </message>
-    <message>
-        <source>The application keeps working</source>
-        <translation>Ứng dụng tiếp tục hoạt động</translation>
-    </message>
-    <message>
-        <source>The lag returns to zero</source>
-        <translation>Độ trễ trở về 0</translation>
-    </message>
-    <message>
-        <source>No acknowledged record is lost</source>
-        <translation>Không mất bản ghi nào đã được xác nhận</translation>
-    </message>
-    <message>
-        <source>Each input appears at least once</source>
-        <translation>Mỗi đầu vào xuất hiện ít nhất một lần</translation>
-    </message>
-    <message>
-        <source>Each input appears exactly once</source>
-        <translation>Mỗi đầu vào xuất hiện đúng một lần</translation>
-    </message>
-    <message>
-        <source>Each output appears only once</source>
-        <translation>Mỗi đầu ra chỉ xuất hiện một lần</translation>
-    </message>
-    <message>
-        <source>The records of each key stay in order</source>
-        <translation>Các bản ghi của mỗi khóa giữ đúng thứ tự</translation>
-    </message>
-    <message>
-        <source>There is no rebalance storm</source>
-        <translation>Không có rebalance dồn dập</translation>
-    </message>
-    <message>
-        <source>This scenario needs the application&apos;s input topic (--input-topic).</source>
-        <translation>Kịch bản này cần topic đầu vào của ứng dụng (--input-topic).</translation>
-    </message>
-    <message>
-        <source>This scenario needs the application&apos;s output topic (--output-topic).</source>
-        <translation>Kịch bản này cần topic đầu ra của ứng dụng (--output-topic).</translation>
-    </message>
-    <message>
-        <source>This scenario needs the application&apos;s command.</source>
-        <translation>Kịch bản này cần lệnh chạy ứng dụng.</translation>
-    </message>
-    <message>
-        <source>This scenario needs a cluster with three AZs.</source>
-        <translation>Kịch bản này cần một cụm có ba AZ.</translation>
-    </message>
-    <message>
-        <source>This scenario needs an application that logs in with SCRAM or IAM (--listeners scram, or --aws).</source>
-        <translation>Kịch bản này cần ứng dụng đăng nhập bằng SCRAM hoặc IAM (--listeners scram hoặc --aws).</translation>
-    </message>
-    <message>
-        <source>The run was interrupted.</source>
-        <translation>Lần chạy đã bị ngắt.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::ScenariosPage</name>
-    <message>
-        <source>The faults were saved as %1, which is now the selected scenario.</source>
-        <translation>Các sự cố đã được lưu vào %1, và kịch bản này đang được chọn.</translation>
-    </message>
-    <message>
-        <source>Save faults as scenario…</source>
-        <translation>Lưu sự cố thành kịch bản…</translation>
-    </message>
-    <message>
-        <source>Copy command</source>
-        <translation>Sao chép lệnh</translation>
-    </message>
-    <message>
-        <source>Open report</source>
-        <translation>Mở báo cáo</translation>
-    </message>
-    <message>
-        <source>No browser was found. The report is %1.</source>
-        <translation>Không tìm thấy trình duyệt. Báo cáo nằm ở %1.</translation>
-    </message>
-    <message>
-        <source>Stop scenario</source>
-        <translation>Dừng kịch bản</translation>
-    </message>
-    <message>
-        <source>Run scenario</source>
-        <translation>Chạy kịch bản</translation>
-    </message>
-    <message>
-        <source>Scenarios</source>
-        <translation>Kịch bản</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>Kịch bản</translation>
-    </message>
-    <message>
-        <source>Open file…</source>
-        <translation>Mở tệp…</translation>
-    </message>
-    <message>
-        <source>Open a scenario file</source>
-        <translation>Mở tệp kịch bản</translation>
-    </message>
-    <message>
-        <source>Scenario files (*.yaml *.yml *.json)</source>
-        <translation>Tệp kịch bản (*.yaml *.yml *.json)</translation>
-    </message>
-    <message>
-        <source>Input topic</source>
-        <translation>Topic đầu vào</translation>
-    </message>
-    <message>
-        <source>The application reads this topic. The scenario writes sample orders to it.</source>
-        <translation>Ứng dụng đọc topic này. Kịch bản ghi các đơn hàng mẫu vào đó.</translation>
-    </message>
-    <message>
-        <source>Output topic</source>
-        <translation>Topic đầu ra</translation>
-    </message>
-    <message>
-        <source>The application writes this topic. Each input must appear in it.</source>
-        <translation>Ứng dụng ghi vào topic này. Mỗi đầu vào phải xuất hiện trong đó.</translation>
-    </message>
-    <message>
-        <source>ID field</source>
-        <translation>Trường ID</translation>
-    </message>
-    <message>
-        <source>The JSON path that identifies a record in both topics, or the word key.</source>
-        <translation>Đường dẫn JSON nhận diện một bản ghi trong cả hai topic, hoặc từ key.</translation>
-    </message>
-    <message>
-        <source>Application command</source>
-        <translation>Lệnh chạy ứng dụng</translation>
-    </message>
-    <message>
-        <source>A shell runs it with KAFKA_BOOTSTRAP_SERVERS. Leave it empty if the application already runs.</source>
-        <translation>Shell chạy lệnh với KAFKA_BOOTSTRAP_SERVERS. Để trống nếu ứng dụng đang chạy.</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>A scenario is running.</source>
-        <translation>Một kịch bản đang chạy.</translation>
-    </message>
-    <message>
-        <source>Not set</source>
-        <translation>Chưa đặt</translation>
-    </message>
-    <message>
-        <source>Choose a scenario first.</source>
-        <translation>Hãy chọn một kịch bản trước.</translation>
-    </message>
-    <message>
-        <source>A run writes its report when it ends.</source>
-        <translation>Báo cáo được ghi khi lần chạy kết thúc.</translation>
-    </message>
-    <message>
-        <source>No fault was injected since the cluster&apos;s start or the last scenario. Use the Faults menu first.</source>
-        <translation>Chưa có sự cố nào được tạo từ khi cụm khởi động hoặc từ kịch bản gần nhất. Hãy dùng menu Sự cố trước.</translation>
-    </message>
-    <message>
-        <source>Save faults as scenario</source>
-        <translation>Lưu sự cố thành kịch bản</translation>
-    </message>
-    <message>
-        <source>Not all scenarios passed. Their results are below.</source>
-        <translation>Có kịch bản không đạt. Kết quả ở bên dưới.</translation>
     </message>
 </context>
 <context>
@@ -23094,73 +23286,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Change the number first.</source>
         <translation>Hãy đổi số lượng trước.</translation>
-    </message>
-</context>
-<context>
-    <name>ui::LocalTopic</name>
-    <message>
-        <source>There is no committed record to duplicate. Produce one first.</source>
-        <translation>Không có bản ghi đã commit nào để nhân bản. Hãy ghi một bản ghi trước.</translation>
-    </message>
-    <message>
-        <source>Write a bad record to %1</source>
-        <translation>Ghi một bản ghi lỗi vào %1</translation>
-    </message>
-    <message>
-        <source>It gets the key of the newest record. Undoing faults does not remove it.</source>
-        <translation>Bản ghi này dùng khóa của bản ghi mới nhất. Hoàn tác sự cố không xóa nó.</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Giá trị</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>Trùng lặp</translation>
-    </message>
-    <message>
-        <source>Corrupt</source>
-        <translation>Bị hỏng</translation>
-    </message>
-    <message>
-        <source>Unknown schema ID</source>
-        <translation>ID schema không tồn tại</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>Tự động</translation>
-    </message>
-    <message>
-        <source>This would damage the schema registry.</source>
-        <translation>Thao tác này sẽ làm hỏng schema registry.</translation>
-    </message>
-    <message>
-        <source>Write record</source>
-        <translation>Ghi bản ghi</translation>
-    </message>
-    <message>
-        <source>Run retention and compaction on %1</source>
-        <translation>Xóa dữ liệu hết hạn và thu gọn %1</translation>
-    </message>
-    <message>
-        <source>Rolls the active segments, and removes the records that the topic’s configuration allows.</source>
-        <translation>Đóng các segment đang ghi và xóa những bản ghi mà cấu hình của topic cho phép.</translation>
-    </message>
-    <message>
-        <source>Cleaned %1</source>
-        <translation>Đã dọn dẹp %1</translation>
-    </message>
-    <message>
-        <source>Expired offsets: %1. Records removed by compaction: %2. Size removed: %3.</source>
-        <translation>Offset hết hạn: %1. Bản ghi bị xóa khi thu gọn: %2. Dung lượng đã xóa: %3.</translation>
-    </message>
-    <message>
-        <source>Run now</source>
-        <translation>Chạy ngay</translation>
     </message>
 </context>
 </TS>
