@@ -102,6 +102,11 @@ class ExternalMonitoring(unittest.TestCase):
         server.ctl('broker', 'start', '1')
         await_states('OK', 'ALARM', 'OK', 'OK')
 
+    def test_the_list_shows_an_unreachable_cluster_that_no_program_watches(self):
+        for name, address, state in ('alive', self.server.bootstrap, 'INSUFFICIENT_DATA'), ('dead', '127.0.0.1:1', 'ALARM'):
+            self.ctl('context', 'add', name, '-b', address)
+            self.assertRegex(self.ctl('alarm', 'list', '--context', name), f'cluster-unreachable +{state} ')
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -1,4 +1,5 @@
 // ripariumctl metrics, top, clients and alarm ...
+#include "api/commands/session_commands.h"
 #include "api/commands/wire_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_selection.h"
@@ -13,6 +14,7 @@
 #include "base/json/reader.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "metrics/alarms.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
@@ -401,14 +403,36 @@ int clients(const Invocation& call) {
                      : clients_table(response->clients, SIZE_MAX) + (advice.empty() ? "" : '\n' + advice));
 }
 
+/// For a context that no program has open. If its cluster is unreachable, no metric can have data, which
+/// decides every alarm's state. Returns the explanation for the user.
+std::string evaluate_unwatched_alarms(const ClusterSelection& selection, api::MonitoringResponse& response) {
+    const std::string note =
+        "The alarms of a context are evaluated while the window or 'ripariumctl top' has it open.\n";
+    BlockingSession probe(selection, BlockingSession::Rows::without, std::chrono::seconds(10));
+    const auto reached = probe.request(api::Ping{});
+    if (reached) return note;
+
+    for (std::size_t i = 0; i < response.alarms.size(); ++i) {
+        api::AlarmState& state = response.alarms[i].state;
+        state = metrics::state_without_data(response.settings.alarms[i].treat_missing_data, state);
+    }
+    return fmt::format("The cluster is unreachable now, and no alarm action has run. {}\n{}",
+                       printable(reached.error().detail), note);
+}
+
 int alarm_list(const Invocation& call) {
     BlockingSession cluster = stored_session(call);
-    const auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
+    auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
     const ClusterSelection selection = *select_cluster(call);
     std::string name = selection.context ? selection.context->name : "";
     if (!selection.context)
         if (const auto layout = local::load_stored_layout(selection.data_dir)) name = layout->name;
+
+    const auto was_evaluated = [](const api::AlarmStatus& it) { return it.since_ms > 0; };
+    const bool is_unwatched = selection.context && std::ranges::none_of(response->alarms, was_evaluated);
+    const std::string note = is_unwatched ? evaluate_unwatched_alarms(selection, *response) : "";
+
     Table table{"ALARM", "STATE", "WHEN", "VALUE", "OF"};
     std::string lines, failures;
     for (std::size_t i = 0; i < response->alarms.size(); ++i) {
@@ -429,13 +453,10 @@ int alarm_list(const Invocation& call) {
                    it.value ? format_metric_value(*it.value) : "-", dimensions_text(it.series)});
         if (!it.action_failure.empty()) failures += fmt::format("{}: {}.\n", alarm.name, it.action_failure);
     }
-    if (selection.context &&
-        std::ranges::none_of(response->alarms, [](const api::AlarmStatus& it) { return it.since_ms > 0; }))
-        failures +=
-            "The alarms of a context are evaluated while the window or 'ripariumctl top' has it open.\n";
+
     return print(call.wants_json() ? lines
                  : lines.empty()   ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
-                                   : table.text() + failures);
+                                   : table.text() + failures + note);
 }
 
 int alarm_add(const Invocation& call) {
