@@ -13,21 +13,7 @@ bool can_be_typed(const std::string& name) {
     return name.find_first_not_of(' ') != name.npos && std::ranges::none_of(name, is_control);
 }
 
-} // namespace
-
-Impact destructive(Risk risk, std::size_t count, std::vector<std::string> names) {
-    return {Effect::destroys, risk, count, std::move(names)};
-}
-
-std::vector<std::string> names_to_confirm(const Impact& impact, const std::string& cluster_name) {
-    if (impact.names.empty()) return {cluster_name};
-
-    std::set<std::string> names;
-    for (const std::string& name : impact.names) names.insert(can_be_typed(name) ? name : cluster_name);
-    return {names.begin(), names.end()};
-}
-
-std::string impact_text(const Impact& impact) {
+std::string counted_impact_text(const Impact& impact) {
     const auto counted = [&](std::string_view noun) {
         return fmt::format("{} {}{}", impact.count, noun, impact.count == 1 ? "" : "s");
     };
@@ -51,8 +37,6 @@ std::string impact_text(const Impact& impact) {
         return fmt::format("This reassigns {}. Replicas that are not in the new assignment are deleted.",
                            counted("partition"));
     case Risk::unclean_election:
-        if (impact.count == 0)
-            return "This runs an unclean election in every offline partition, which can lose records.";
         return fmt::format("This runs an unclean election in {}, which can lose records.",
                            counted("partition"));
     case Risk::alter_configs:
@@ -67,9 +51,6 @@ std::string impact_text(const Impact& impact) {
         return fmt::format("This joins {} and commits offsets, so the other members miss those records.",
                            counted("group"));
     case Risk::write_records:
-        if (impact.count == 0)
-            return "This writes all records of the input, which can replace or delete the values of existing "
-                   "keys.";
         return fmt::format("This writes {}, which can replace or delete the values of existing keys.",
                            counted("record"));
     case Risk::start_generators:
@@ -110,6 +91,29 @@ std::string impact_text(const Impact& impact) {
                            counted("topic"));
     }
     return "This can delete data or lock clients out.";
+}
+
+} // namespace
+
+Impact destructive(Risk risk, std::size_t count, std::vector<std::string> names) {
+    return {Effect::destroys, risk, count, std::move(names)};
+}
+
+std::vector<std::string> names_to_confirm(const Impact& impact, const std::string& cluster_name) {
+    if (impact.names.empty()) return {cluster_name};
+
+    std::set<std::string> names;
+    for (const std::string& name : impact.names) names.insert(can_be_typed(name) ? name : cluster_name);
+    return {names.begin(), names.end()};
+}
+
+std::string impact_text(const Impact& impact) {
+    if (impact.risk == Risk::unclean_election && impact.count == 0)
+        return "This runs an unclean election in every offline partition, which can lose records.";
+    if (impact.risk == Risk::write_records && impact.count == 0)
+        return "This writes all records of the input, which can replace or delete the values of existing "
+               "keys.";
+    return counted_impact_text(impact);
 }
 
 } // namespace api

@@ -13,11 +13,21 @@ namespace {
 struct ConfirmDeletion {
     /// The translated form of api::impact_text().
     static QString impactText(const api::Impact& impact);
+    static QString countedText(const api::Impact& impact);
 
     Q_DECLARE_TR_FUNCTIONS(ui::ConfirmDeletion)
 };
 
 QString ConfirmDeletion::impactText(const api::Impact& impact) {
+    if (impact.risk == api::Risk::unclean_election && impact.count == 0)
+        return tr("This runs an unclean election in every offline partition, which can lose records.");
+    if (impact.risk == api::Risk::write_records && impact.count == 0)
+        return tr("This writes all records of the input, which can replace or delete the values of "
+                  "existing keys.");
+    return countedText(impact);
+}
+
+QString ConfirmDeletion::countedText(const api::Impact& impact) {
     const int count = static_cast<int>(impact.count);
     switch (impact.risk) {
     case api::Risk::unspecified:
@@ -38,8 +48,6 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
         return tr("This reassigns %Ln partition(s). Replicas that are not in the new assignment are deleted.",
                   nullptr, count);
     case api::Risk::unclean_election:
-        if (count == 0)
-            return tr("This runs an unclean election in every offline partition, which can lose records.");
         return tr("This runs an unclean election in %Ln partition(s), which can lose records.", nullptr,
                   count);
     case api::Risk::alter_configs:
@@ -54,9 +62,6 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
         return tr("This joins %Ln group(s) and commits offsets, so the other members miss those records.",
                   nullptr, count);
     case api::Risk::write_records:
-        if (count == 0)
-            return tr("This writes all records of the input, which can replace or delete the values of "
-                      "existing keys.");
         return tr("This writes %Ln record(s), which can replace or delete the values of existing keys.",
                   nullptr, count);
     case api::Risk::start_generators:
