@@ -14,7 +14,9 @@ import io.riparium.sql.types.Column;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +129,8 @@ class CommandLogTest {
         String id = append(validate(COPY)).queryId();
         append(validate("PAUSE " + id + ";"));
         append(validate("CREATE OR REPLACE STREAM copy AS SELECT * FROM s WHERE v > 0;"));
-        assertEquals(Map.of(new TopicPartition("s", 0), 100L), log.state().queries().get(id).startOffsets());
+        assertEquals(Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100, Optional.of(3), "")),
+                log.state().queries().get(id).startOffsets());
         assertEquals(Set.of(id), log.state().paused());
         assertEquals(Set.of(), log.terminatedQueries());
         append(validate("DROP STREAM copy;"));
@@ -137,7 +140,8 @@ class CommandLogTest {
     private Command validate(String statement) {
         RecordedFacts facts = RecordedFacts.recording(CLUSTER);
         log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, plan -> Map.of(), Planner.VERSION);
-        Map<TopicPartition, Long> startOffsets = Map.of(new TopicPartition("s", 0), 100 * offset);
+        Map<TopicPartition, OffsetAndMetadata> startOffsets =
+                Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100 * offset, Optional.of(3), ""));
         return new Command(Planner.VERSION, offset, statement, Map.of(), facts.toMap(), startOffsets);
     }
 

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -114,12 +115,20 @@ public final class Topics {
     }
 
     public Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        positions(partitions, spec).forEach((partition, position) -> offsets.put(partition, position.offset()));
+        return offsets;
+    }
+
+    /** Like offsets(), with the leader epochs by which a consumer detects a later truncation (KIP-320). */
+    public Map<TopicPartition, OffsetAndMetadata> positions(Collection<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         partitions.forEach(partition -> request.put(partition, spec));
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         retry(LOOKUP_ATTEMPTS, () -> admin.listOffsets(request).all())
                 .orElseThrow(() -> missing(partitions.iterator().next().topic()))
-                .forEach((partition, result) -> offsets.put(partition, result.offset()));
+                .forEach((partition, result) -> offsets.put(partition,
+                        new OffsetAndMetadata(result.offset(), result.leaderEpoch(), "")));
         return offsets;
     }
 

@@ -7,6 +7,8 @@ import io.riparium.sql.runtime.common.ServerException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -14,10 +16,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param validatedAt the offset up to which its writer had read the topic, which is also the number of a new query
  * @param facts what the planner learned about topics and schemas
- * @param startOffsets where a new query begins to read
+ * @param startOffsets where a new query begins to read, with the leader epochs (KIP-320)
  */
 public record Command(int planVersion, long validatedAt, String statement, Map<String, String> properties,
-        Map<String, String> facts, Map<TopicPartition, Long> startOffsets) {
+        Map<String, String> facts, Map<TopicPartition, OffsetAndMetadata> startOffsets) {
     private static final String VERSION = "ripariumPlanVersion";
 
     static boolean isOurs(JsonNode json) {
@@ -29,9 +31,13 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         if (!json.path(VERSION).isInt() || !json.path("validatedAt").isIntegralNumber()) {
             throw ServerException.badRequest("The record is not a command of Riparium.");
         }
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        json.path("startOffsets").forEachEntry((topic, partitions) -> partitions.forEachEntry(
-                (partition, offset) -> offsets.put(new TopicPartition(topic, Integer.parseInt(partition)), offset.asLong())));
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        json.path("startOffsets").forEachEntry((topic, partitions) -> partitions.forEachEntry((partition, offset) -> {
+            JsonNode stored = json.path("startEpochs").path(topic).path(partition);
+            Optional<Integer> epoch = stored.isInt() ? Optional.of(stored.asInt()) : Optional.empty();
+            offsets.put(new TopicPartition(topic, Integer.parseInt(partition)),
+                    new OffsetAndMetadata(offset.asLong(), epoch, ""));
+        }));
         return new Command(json.get(VERSION).asInt(), json.get("validatedAt").asLong(), Json.text(json, "statement"),
                 Json.textMap(json, "properties"), Json.textMap(json, "facts"), offsets);
     }
@@ -41,8 +47,12 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         json.set("properties", Json.tree(properties));
         json.set("facts", Json.tree(facts));
         ObjectNode offsets = json.putObject("startOffsets");
-        startOffsets.forEach((partition, offset) -> offsets.withObjectProperty(partition.topic())
-                .put(String.valueOf(partition.partition()), offset));
+        ObjectNode epochs = json.putObject("startEpochs");
+        startOffsets.forEach((partition, start) -> {
+            String index = String.valueOf(partition.partition());
+            offsets.withObjectProperty(partition.topic()).put(index, start.offset());
+            start.leaderEpoch().ifPresent(epoch -> epochs.withObjectProperty(partition.topic()).put(index, epoch));
+        });
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** What the commands so far have defined. Immutable and pure, so validation and replay give the same result. */
@@ -32,7 +33,7 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
 
     /** Throws SqlException if the statement is rejected. A statement without an effect keeps this instance. */
     public Transition apply(ParsedStatement parsed, Map<String, String> properties, ClusterFacts facts, long queryNumber,
-            Function<QueryPlan, Map<TopicPartition, Long>> startOffsets, int planVersion) {
+            Function<QueryPlan, Map<TopicPartition, OffsetAndMetadata>> startOffsets, int planVersion) {
         if (parsed.statement() instanceof Statement.ControlQuery control) {
             return control(control);
         }

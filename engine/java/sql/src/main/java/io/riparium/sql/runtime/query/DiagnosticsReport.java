@@ -81,7 +81,7 @@ public final class DiagnosticsReport {
         Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
         ArrayNode inputs = Json.array();
         for (TopicPartition partition : partitions) {
-            long start = query.definition().startOffsets().getOrDefault(partition, 0L);
+            long start = query.definition().startOffsets().getOrDefault(partition, new OffsetAndMetadata(0)).offset();
             long position = committed.containsKey(partition) ? committed.get(partition).offset() : start;
             inputs.addObject().put("topic", partition.topic()).put("partition", partition.partition())
                     .put("startOffset", start).put("position", position)

@@ -16,7 +16,7 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
         try {
             output.open();
             if (!output.isDone()) {
-                context.cluster().groups().initialize(application.id(), definition.firstCommit());
+                context.cluster().groups().initialize(application.id(), definition.startOffsets());
                 application.create(context.streams().push(application.id(), definition.properties()), Map.of(),
                         config -> QueryTopology.push(definition.plan(), context.serdes(), application.diagnostics(), config,
                                 callback),

@@ -15,6 +15,7 @@ import io.riparium.sql.topology.QueryTopology;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.streams.StreamsConfig;
@@ -52,13 +53,13 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
     }
 
     /** Fixes the meaning of "latest" now, since a consumer would miss the rows that arrive while it joins its group. */
-    public Map<TopicPartition, Long> startOffsets(QueryPlan plan, Map<String, String> properties) {
+    public Map<TopicPartition, OffsetAndMetadata> startOffsets(QueryPlan plan, Map<String, String> properties) {
         boolean earliest = "earliest".equalsIgnoreCase(properties.get(PropertyPolicy.OFFSET_RESET));
         Topics topics = cluster.topics();
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (Source source : plan.sources()) {
             OffsetSpec start = earliest || source.table() ? OffsetSpec.earliest() : OffsetSpec.latest();
-            offsets.putAll(topics.offsets(topics.partitions(source.topic().name()), start));
+            offsets.putAll(topics.positions(topics.partitions(source.topic().name()), start));
         }
         return offsets;
     }

@@ -106,7 +106,7 @@ final class QuerySupervisor implements RunningQuery {
             Map<String, Topics.Identity> sources = describeSources(query);
             Map<String, Uuid> ids = new HashMap<>();
             sources.forEach((name, source) -> ids.put(name, source.id()));
-            offsets.restore(query.firstCommit(), ids);
+            offsets.restore(query.startOffsets(), ids);
             WindowChangelogs changelogs = new WindowChangelogs(context.cluster(), application.id(), query.plan());
             changelogs.disableRetention();
             KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()), ids,
