@@ -1,5 +1,6 @@
 #include "api/access/access_text.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <span>
@@ -79,11 +80,18 @@ std::string clients_text(const EntryPoint& entry) {
 
 } // namespace
 
+std::string entry_point_label(const EntryPoint& entry) {
+    std::string label = entry.name;
+    std::ranges::replace(label, '_', ' ');
+    return label;
+}
+
 std::string entry_point_text(const EntryPoint& entry) {
-    if (!entry.is_blocked()) return entry.name + ": " + clients_text(entry);
+    if (!entry.is_blocked()) return entry_point_label(entry) + ": " + clients_text(entry);
 
     const bool is_by_firewall = entry.firewall && entry.firewall->empty();
-    return entry.name + (is_by_firewall ? ": blocked by the firewall" : ": blocked by the security groups");
+    return entry_point_label(entry) +
+           (is_by_firewall ? ": blocked by the firewall" : ": blocked by the security groups");
 }
 
 std::string subjects_text(const AccessWarning& warning) {

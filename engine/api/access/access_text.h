@@ -6,6 +6,8 @@
 
 namespace api {
 
+/// The name in words, such as "schema registry".
+std::string entry_point_label(const EntryPoint& entry);
 /// For example, "scram: clients on the network, with a SASL login, can do what the ACLs allow".
 std::string entry_point_text(const EntryPoint& entry);
 /// Returns the cause and the next step.

@@ -98,7 +98,8 @@ AccessWarningText accessWarningText(const api::AccessWarning& warning) {
     const QString subjects = qt(api::subjects_text(warning));
     switch (warning.kind) {
     case api::AccessWarningKind::authentication_bypassed:
-        return {AccessText::tr("Authentication can be bypassed through %1").arg(qt(warning.entry.name)),
+        return {AccessText::tr("Authentication can be bypassed through %1")
+                    .arg(qt(api::entry_point_label(warning.entry))),
                 AccessText::tr("Disable the listeners without authentication.")};
     case api::AccessWarningKind::unsigned_tokens:
         return {AccessText::tr("OAUTHBEARER accepts unsigned tokens"),

@@ -1,6 +1,7 @@
 #include "ui/features/security/overview/access_tab.h"
 
 #include "api/access/access.h"
+#include "api/access/access_text.h"
 #include "ui/core/models/access_text.h"
 
 #include <algorithm>
@@ -39,7 +40,7 @@ void AccessTab::refresh() {
         const QString sources = entrySourcesText(entry);
         const QString rights = displayName(entry.is_blocked() ? api::Rights::nothing : entry.rights);
         lines.push_back({u"%1"_s.arg(lines.size(), 3),
-                         {{.text = qt(entry.name)},
+                         {{.text = qt(api::entry_point_label(entry))},
                           {.text = sources, .toolTip = sources},
                           {.text = displayName(entry.authentication), .isBad = isBypass},
                           {.text = rights, .toolTip = rights}}});
