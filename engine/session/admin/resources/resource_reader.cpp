@@ -176,18 +176,25 @@ void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::
     dump.azs = brokers_by_rack(nodes);
 }
 
+/// REQUIRES: both have their topics.
+bool exceeds_declared_factor(const api::ClusterResources& current, const api::ClusterResources& declared) {
+    std::map<std::string_view, std::int16_t> factors;
+    for (const api::TopicSpec& topic : *current.topics) factors[topic.name] = topic.replication_factor;
+
+    return std::ranges::any_of(*declared.topics, [&](const api::TopicSpec& topic) {
+        return topic.replication_factor > 0 && factors[topic.name] > topic.replication_factor;
+    });
+}
+
 /// A reassignment to a dead broker stays pending, and Metadata lists its old and new replicas together.
-Awaitable<void> exclude_added_replicas(const client::ClusterClient& client, api::ResourcesResponse& dump) {
+Awaitable<void> exclude_added_replicas(const client::ClusterClient& client, ResourceSnapshot& snapshot) {
     const auto factors = co_await client::list_factors_before_reassignment(client);
     if (!factors) {
-        api::add_unread_part(dump, api::DumpGap::Part::resources, factors.error(),
-                             "The replication factors are uncertain, because the controller does not list "
-                             "the reassignments: " +
-                                 factors.error().with_name());
+        snapshot.reassignments_error = factors.error();
         co_return;
     }
 
-    for (api::TopicSpec& topic : *dump.resources.topics)
+    for (api::TopicSpec& topic : *snapshot.resources.topics)
         if (const auto before = factors->find(topic.name); before != factors->end())
             topic.replication_factor = std::min(topic.replication_factor, before->second);
 }
@@ -243,6 +250,9 @@ Awaitable<base::Result<ResourceSnapshot>> read_resources(client::ClusterClient& 
     if (done && (!scope || scope->acls)) done = co_await read_acl_specs(client, broker, snapshot);
     if (done && (!scope || scope->quotas)) done = co_await read_quota_specs(client, broker, snapshot);
     if (!done) co_return done.error();
+
+    if (snapshot.may_count_added_replicas && (!scope || exceeds_declared_factor(snapshot.resources, *scope)))
+        co_await exclude_added_replicas(client, snapshot);
     co_return snapshot;
 }
 
@@ -269,7 +279,11 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     for (const auto& [type, error] : snapshot->unavailable)
         api::add_unread_part(dump, api::DumpGap::Part::resources, error, unavailable_message(type, error));
     add_unread_configs(dump, snapshot->unreadable_configs);
-    if (snapshot->may_count_added_replicas) co_await exclude_added_replicas(client, dump);
+    if (const auto& error = snapshot->reassignments_error)
+        api::add_unread_part(dump, api::DumpGap::Part::resources, *error,
+                             "The replication factors are uncertain, because the controller does not list "
+                             "the reassignments: " +
+                                 error->with_name());
     find_foreign_configs(dump);
 
     api::DescribeConfig of_brokers;

@@ -13,11 +13,12 @@ struct ResourceSnapshot {
     api::ClusterResources resources;
     /// Why a list is unset: the cluster lacks the feature, or denies access to it.
     std::map<api::ResourceType, base::Error> unavailable;
-    client::Rejections unreadable_configs;        ///< These topics are listed without their overrides.
-    std::set<std::string> offline_topics;         ///< The topics that have a partition without a leader.
-    std::vector<std::string> warnings;            ///< What a document cannot express, and was left out.
-    std::set<std::int32_t> brokers_with_replicas; ///< Of all topics, including the internal ones.
-    bool may_count_added_replicas = false;        ///< As in client::TopicShape, for any topic.
+    client::Rejections unreadable_configs;          ///< These topics are listed without their overrides.
+    std::set<std::string> offline_topics;           ///< The topics that have a partition without a leader.
+    std::vector<std::string> warnings;              ///< What a document cannot express, and was left out.
+    std::set<std::int32_t> brokers_with_replicas;   ///< Of all topics, including the internal ones.
+    bool may_count_added_replicas = false;          ///< As in client::TopicShape, for any topic.
+    std::optional<base::Error> reassignments_error; ///< If set, replication factors may be too high.
 
     ResourceSnapshot() = default;
 };
