@@ -160,12 +160,16 @@ class ChangingBrokers(ClientTest):
         server.ctl('topic', 'create', 'plain', 'transactional')
         options = '--duration', '5s', '-o', 'json', *selection(server)
         workloads = [self.spawn('workload', 'plain', *options), self.spawn('workload', 'transactional', '--transactional', *options)]
-        until(lambda: values(server, 'plain') and values(server, 'transactional'), 'both write')
 
-        server.ctl('broker', 'kill', 1)
+        # No other command runs in between, because a slow one could outlast the duration.
+        for workload in workloads:
+            self.assertTrue(any(json.loads(line)['written'] > 0 for line in workload.stdout))
+        server.kill()
+
         for workload in workloads:
             output, _ = self.finish(workload, code=1)
             self.assertGreater(json.loads(output.splitlines()[-1])['failed'], 0)
+        server.start()  # The fixture expects a clean stop.
 
 
 if __name__ == '__main__':
