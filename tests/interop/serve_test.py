@@ -169,7 +169,7 @@ class Serve(unittest.TestCase):
     def test_a_start_on_a_nearly_full_disk_fails_only_if_it_cannot_store_a_changed_password(self):
         self.mount_small_disk()
         file, filler = (pathlib.Path(self.folder, name) for name in ('a.json', 'filler'))
-        users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(60)]
+        users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(140)]  # Their credentials exceed the free space.
         file.write_text(json.dumps({'name': 'a', 'preset': 'single', 'users': users}))
         for _ in range(2):
             with Server(file, environment=os.environ | {'PASSWORD': 'former'}):
