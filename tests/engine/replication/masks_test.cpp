@@ -312,6 +312,14 @@ private Q_SLOTS:
         }
     }
 
+    void an_address_between_characters_beyond_ascii_is_found() {
+        MaskFixture f({"m"});
+        for (const std::string text : {"to “ann@shop.vn.”", "联系ann@shop.vn。", "Ann\u00a0ann@shop.vn"})
+            QVERIFY2(!f.mask(double_quoted("{'m':'" + text + "','x':'550 ann@shop.vn'}")), text.c_str());
+
+        QVERIFY(f.mask(double_quoted("{'m':'josé@shop.vn, ann@bücher.de','x':'bob@shop.vn, ann@b.de'}")));
+    }
+
     void a_masked_map_loses_the_keys_that_are_data() {
         MaskFixture f({"contacts"});
         QVERIFY(f.mask(double_quoted("{'contacts':{'ann@shop.vn':{'first name':'x'},'+84 912 345 678':1}}")));

@@ -90,6 +90,17 @@ bool take_escape(std::string_view& text, std::string& out) {
     return false;
 }
 
+/// Returns the ASCII characters around the '@', without final dots. REQUIRES: `address` has an '@'.
+std::string_view ascii_part_of_address(std::string_view address) {
+    const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
+    std::size_t start = address.find('@'), end = start;
+    while (start > 0 && is_ascii(address[start - 1])) --start;
+    while (end < address.size() && is_ascii(address[end])) ++end;
+    while (address[end - 1] == '.') --end;
+
+    return address.substr(start, end - start);
+}
+
 } // namespace
 
 bool is_plain_text(std::string_view bytes) {
@@ -169,6 +180,11 @@ std::vector<std::string> addresses_in(std::string_view text) {
         std::string_view address = text.substr(0, text.find_first_of(delimiters, at + 1)).substr(start);
         while (address.ends_with('.')) address.remove_suffix(1);
         if (!address.starts_with('@') && !address.ends_with('@')) addresses.emplace_back(address);
+
+        // Other characters can be part of the address, or else quotation marks or adjacent Chinese text.
+        const std::string_view ascii = ascii_part_of_address(address);
+        const bool is_complete = !ascii.starts_with('@') && ascii.find('.', ascii.find('@')) != ascii.npos;
+        if (is_complete && ascii != address) addresses.emplace_back(ascii);
     }
     return addresses;
 }
