@@ -38,7 +38,7 @@ bool overlaps_loopback(const std::string& source) {
 
     const std::size_t slash = source.find('/');
     const int prefix_bits = slash == source.npos ? 32 : std::atoi(source.c_str() + slash + 1);
-    const int free_bits = 8 - std::clamp(prefix_bits, 0, 8); // Of the first octet.
+    const int free_bits = 8 - std::clamp(prefix_bits, 0, 8); // Counts only the first octet.
     return (std::atoi(source.c_str()) >> free_bits) == (127 >> free_bits);
 }
 
@@ -126,7 +126,7 @@ EntryPoint prometheus_entry(const AccessFacts& facts) {
     return entry;
 }
 
-/// Of entry points that differ only in their reach, keeps the widest.
+/// Adds `entry`. If two entry points differ only in their reach, the wider one is kept.
 void add_entry_point(std::vector<EntryPoint>& entries, const EntryPoint& entry) {
     for (EntryPoint& known : entries) {
         EntryPoint at_same_reach = entry;

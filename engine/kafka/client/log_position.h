@@ -12,7 +12,7 @@ namespace client {
 
 struct LogPosition {
     std::int32_t partition = 0;
-    std::int64_t offset = -1; ///< Of the next record to read. Negative for the log start, wherever that is.
+    std::int64_t offset = -1; ///< The next offset to read. A negative value means the log start.
     /// An epoch whose leader had all records before `offset`, such as that of the last one. -1 if unknown.
     std::int32_t leader_epoch = -1;
 

@@ -1,6 +1,6 @@
 #pragma once
-// LeakCheck is the last step of masking a record. It is told what was replaced and everything that was not,
-// and finds the former in the latter. Pseudonyms are not searched, because they contain a value only by
+// LeakCheck is the last step of masking a record. It searches the data that is copied unchanged for the
+// values that the masks have replaced. Pseudonyms are not searched, because they contain a value only by
 // chance. Pure; one thread. Source: decision 0144.
 
 #include "services/replication/masking/field_selector.h"

@@ -34,7 +34,7 @@ class RecordMasker {
 public:
     RecordMasker(FieldSelector selector, MaskSettings settings);
 
-    /// Fails if the registry cannot be asked, or the key repeats a masked value.
+    /// Fails if the registry cannot be read, or the key repeats a masked value.
     base::Result<MaskedRecord> mask(const records::RecordView& record);
     /// The masks and kept fields that have matched no field yet.
     const std::set<std::string>& unmatched() const { return selector_.unmatched(); }

@@ -32,7 +32,7 @@ base::Result<api::ClusterLayout> apply_edit(const api::ClusterLayout& current, c
 std::set<std::string> named_keys(std::string_view document_text);
 /// The keys whose values differ.
 std::set<std::string> differing_keys(const api::ClusterLayout& one, const api::ClusterLayout& other);
-/// The keys by which `after` may admit strangers that `before` did not, or give clients more rights.
+/// Returns the keys whose change may admit more clients, or give clients more rights.
 std::vector<std::string> widened_keys(const api::ClusterLayout& before, const api::ClusterLayout& after);
 
 } // namespace local
