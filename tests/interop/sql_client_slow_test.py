@@ -149,6 +149,15 @@ class SqlCommand(unittest.TestCase):
         self.assertIn('--confirm GONE', run_cli(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr)
         run_cli(*sql, 'DROP STREAM IF EXISTS gone', '--confirm', 'GONE')
 
+        # A refusal of a nested script comes before the first statement of the outer one.
+        nested = pathlib.Path(self.enterContext(Folder())) / 'nested.sql'
+        nested.write_text('DROP STREAM IF EXISTS gone')
+        script = f"CREATE TYPE early AS INT; DEFINE f = '{nested}'; RUN SCRIPT '${{f}}'; DROP TYPE early"
+        refusal = run_cli(*sql, script, '--confirm', 'live', code=1).stderr
+        self.assertIn('--confirm GONE', refusal)
+        self.assertNotIn('EARLY', run_cli(*sql, 'SHOW TYPES').stdout)
+        run_cli(*sql, script, '--confirm', 'live', '--confirm', 'GONE')
+
 
 class SqlDocuments(unittest.TestCase):
     def test_restarts_and_applies_repeat_nothing(self):

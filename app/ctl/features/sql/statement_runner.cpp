@@ -8,8 +8,10 @@
 #include "base/utf8.h"
 #include "features/sql/api/sql_settings.h"
 
+#include <filesystem>
 #include <fmt/format.h>
 #include <iostream>
+#include <set>
 
 namespace ctl {
 namespace {
@@ -34,6 +36,41 @@ std::string sql_excerpt(std::string_view script, api::SqlPosition position) {
 int exit_code_of_interrupt() {
     return 128 + sql_interrupt;
 }
+
+constexpr int max_open_scripts = 16, max_script_mib = 16;
+
+/// Collects the statements of a script and of the files that it runs, so that all are confirmed before the
+/// first one runs. It ignores errors, which the run reports.
+struct ScriptPreview {
+    void add(std::string_view script) {
+        for (const api::SqlStatement& statement : api::split_sql(script)) {
+            const auto expanded = api::ExpandedSql::of(statement.text, variables);
+            const std::string& text = expanded ? expanded->text() : statement.text;
+            if (api::sql_statement_kind(text) == api::SqlStatementKind::setting)
+                (void)api::apply_sql_setting(text, properties, variables);
+
+            const auto tokens = api::sql_tokens_without_comments(text);
+            if (tokens.empty() || !tokens[0].is("RUN"))
+                statements += statement.text + "\n;"; // The last statement of a file needs no semicolon.
+            else if (tokens.size() > 2 && tokens[2].kind == api::SqlToken::Kind::string)
+                add_file(tokens[2].value());
+        }
+    }
+
+    void add_file(const std::string& path) {
+        // A pipe can be read only once.
+        std::error_code error;
+        if (path == "-" || !std::filesystem::is_regular_file(path, error)) return;
+        if (std::ssize(open_files) == max_open_scripts || !open_files.insert(path).second) return;
+
+        if (const auto text = read_input_file(path, max_script_mib)) add(*text);
+        open_files.erase(path);
+    }
+
+    api::SqlProperties variables{}, properties{};
+    std::set<std::string> open_files{};
+    std::string statements{};
+};
 
 } // namespace
 
@@ -69,11 +106,10 @@ StatementRunner::StatementRunner(const Invocation& call, BlockingSession& sessio
 }
 
 int StatementRunner::run_file(const std::string& path) {
-    constexpr int max_open_files = 16;
-    if (open_files_ == max_open_files)
+    if (open_files_ == max_open_scripts)
         return report_failure(printable(path) +
                               ": RUN SCRIPT is nested too deeply. Does a script run itself?");
-    const auto text = read_input_file(path, 16);
+    const auto text = read_input_file(path, max_script_mib);
     if (!text)
         return sql_interrupt ? exit_code_of_interrupt()
                              : report_failure(printable(path + ": " + text.error().detail));
@@ -84,18 +120,20 @@ int StatementRunner::run_file(const std::string& path) {
 }
 
 int StatementRunner::run_script(std::string_view text, const std::string& origin) {
-    forget_typed_names();
-    api::ExecuteSql script{{}, properties_, variables_};
-    for (const api::SqlStatement& statement : api::split_sql(text)) {
-        // The file of RUN SCRIPT is confirmed when it is read.
-        const bool runs_file = api::sql_tokens_without_comments(statement.text)[0].is("RUN");
-        if (!runs_file) script.statement += statement.text + '\n';
-    }
+    // A nested script is checked again, because it may be a pipe or may have changed.
+    if (running_scripts_ == 0) forget_typed_names();
+    ScriptPreview preview{.variables = variables_};
+    preview.add(text);
+    const api::ExecuteSql script{preview.statements, properties_, variables_};
     if (!confirm_in_production(call_, {script.impact()})) return exit_failed;
 
     for (const api::SqlStatement& statement : api::split_sql(text)) {
         if (sql_interrupt) return exit_code_of_interrupt();
-        if (const int code = run({origin, text, statement}); code != 0) return code;
+
+        ++running_scripts_;
+        const int code = run({origin, text, statement});
+        --running_scripts_;
+        if (code != 0) return code;
     }
     return 0;
 }

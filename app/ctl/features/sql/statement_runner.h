@@ -34,6 +34,7 @@ private:
     api::SqlProperties properties_, variables_;
     ResultPrinter::Format format_ = ResultPrinter::Format::table;
     int open_files_ = 0;
+    int running_scripts_ = 0;
 };
 
 } // namespace ctl
