@@ -16,6 +16,7 @@ import aws
 import confluent_kafka
 import kafka
 from helper_identity_test import IMPOSTOR, OTHER_UID, run_python
+from own_clients_test import WRONG_CLUSTER, unrelated_server
 from raw_client import TIMEOUT, ctl_output
 from server import CTL, Folder, temporary_state_dir, ripariumctl
 from waiting import until
@@ -284,6 +285,22 @@ class Plaintext(MappingTest):
         event = json.loads(events.read_text())
         self.assertEqual((event['eventSource'], values_of(event)), ('SelfManagedKafka', ['{"n": 9}']))
         self.assertRegex(self.ctl('mapping', 'describe', self.name), r'(?s)1 delivered.*handled')
+
+    def test_a_self_managed_mapping_refuses_a_cluster_that_takes_over_the_address(self):
+        handler = self.handler()
+        with unrelated_server() as named:
+            named.ctl('topic', 'create', self.name)
+            named.ctl('produce', self.name, stdin='first\n')
+            uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning').strip()
+            self.addCleanup(self.client.delete_event_source_mapping, UUID=uuid)
+            self.assertEqual(values_of(handler.next_event()), ['first'])
+
+        with unrelated_server() as other:
+            self.assertEqual(other.bootstrap, named.bootstrap)
+            other.ctl('topic', 'create', self.name)
+            other.ctl('produce', self.name, stdin='second\n')
+            until(lambda: WRONG_CLUSTER in self.ctl('mapping', 'describe', self.name), 'the mapping refuses the cluster')
+            self.assertNotIn('second', [value for event in list(handler.events.queue) for value in values_of(event)])
 
     def test_a_command_has_the_credentials_of_its_role(self):
         iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')

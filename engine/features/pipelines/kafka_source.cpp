@@ -268,12 +268,7 @@ private:
             if (!topic_ids_) topic_ids_ = **found;
             topic_deleted_ = *topic_ids_ != **found;
         } else if (topic_ids_) {
-            // A self-managed source names only addresses, so it starts again with the cluster that has them
-            // now.
-            const kafka::ErrorCode code = found->error().code;
-            topic_deleted_ =
-                code == kafka::ErrorCode::unknown_topic_or_partition ||
-                (code == kafka::ErrorCode::inconsistent_cluster_id && options_.connection.cluster_id.empty());
+            topic_deleted_ = found->error().code == kafka::ErrorCode::unknown_topic_or_partition;
         } else {
             problem_ = lookup_problem(found->error());
         }

@@ -39,6 +39,10 @@ public:
     void set_progress(std::optional<std::int64_t> lag, std::size_t buffered_bytes,
                       base::TimestampMs next_flush);
 
+    /// The cluster that a self-managed mapping reached first. It is empty until then.
+    std::string pinned_cluster_id() const;
+    void pin_cluster_id(std::string id);
+
     /// The members that come from the mapping's configuration are empty.
     PipelineStatus status() const;
     /// Lambda's LastProcessingResult.
@@ -51,6 +55,7 @@ private:
 
     mutable std::mutex mutex_;
     PipelineStatus status_;
+    std::string pinned_cluster_id_;
     std::int64_t retrying_ = 0; ///< The part of `status_.failed_records` that is not final.
     std::optional<MappingProblem> problem_;
     bool last_call_failed_ = false; ///< Unlike `problem_`, it stays while the mapping is disabled.

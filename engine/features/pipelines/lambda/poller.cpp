@@ -3,9 +3,11 @@
 #include "base/utf8.h"
 #include "features/pipelines/lambda/event_filter.h"
 #include "features/pipelines/lambda/mapping_problems.h"
+#include "features/pipelines/topic_lookup.h"
 #include "kafka/iam/times.h"
 
 #include <algorithm>
+#include <condition_variable>
 #include <fmt/format.h>
 #include <future>
 #include <pthread.h>
@@ -16,6 +18,7 @@ namespace {
 /// The longest wait between two checks of the stop token and the group.
 constexpr base::Duration poller_tick = std::chrono::milliseconds(100);
 constexpr base::Duration validation_retry_delay = std::chrono::milliseconds(500);
+constexpr base::Duration cluster_id_retry_delay = std::chrono::seconds(1);
 constexpr std::size_t records_per_poll = 500;
 constexpr std::string_view kafka_destination_scheme = "kafka://";
 
@@ -271,13 +274,45 @@ private:
     std::string request_id_;                ///< Of the latest invocation.
 };
 
+/// A self-managed mapping names only addresses, so it stays with the first cluster that has its topics.
+/// Waits for that cluster, or until `stop`.
+std::string await_mapping_cluster_id(const PollerConfig& config, MappingMonitor& monitor,
+                                     const std::stop_token& stop) {
+    if (!config.connection.cluster_id.empty()) return config.connection.cluster_id;
+    if (std::string pinned = monitor.pinned_cluster_id(); !pinned.empty()) return pinned;
+
+    std::optional<TopicLookup> lookup;
+    while (!stop.stop_requested()) {
+        if (!lookup) lookup.emplace(config.connection, "lambda-" + config.uuid, config.topics);
+        const auto found = lookup->ids(poller_tick);
+        if (!found) continue;
+        if (found->has_value()) {
+            monitor.pin_cluster_id((*found)->cluster_id);
+            break;
+        }
+
+        monitor.set_problem(base::SystemClock().wall_ms(),
+                            mapping_source_problem(lookup_problem(found->error())));
+        lookup.reset(); // It would keep to a cluster without the topics.
+
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
+        std::condition_variable_any().wait_for(lock, stop, cluster_id_retry_delay, [] { return false; });
+    }
+    return monitor.pinned_cluster_id();
+}
+
 base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, const SchemaLookup& lookup,
                           MappingMonitor& monitor, const std::stop_token& stop) try {
     auto filter = EventFilter::parse(config.filters);
     if (!filter) return filter.error();
+
+    SourceConnection connection = config.connection;
+    connection.cluster_id = await_mapping_cluster_id(config, monitor, stop);
+
     while (!stop.stop_requested()) {
-        const auto source = KafkaSource::open({config.connection, "lambda-" + config.uuid, config.group,
-                                               config.topics, config.start, config.losses});
+        const auto source = KafkaSource::open(
+            {connection, "lambda-" + config.uuid, config.group, config.topics, config.start, config.losses});
         if (!source) return source.error();
         PollLoop(config, aws, monitor, **source, *filter, lookup, stop).run();
         if ((*source)->is_topic_deleted())
