@@ -75,6 +75,7 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
     if (cached != cached_.end() && cluster_.row.maintenance) return cached->second.access;
     const std::string_view name = broker_listener_for(listener, cluster_.layout);
     KafkaAccess access{local::bootstrap_of(cluster_.plan.brokers, name), {}, {}, listener == Listener::iam};
+    access.cluster_id = cluster_.cluster_id.text();
     if (access.bootstrap.empty())
         return base::Error(kafka::ErrorCode::listener_not_found,
                            fmt::format("The workers need the cluster's {} listener. Enable it.", name));

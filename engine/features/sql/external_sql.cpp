@@ -76,7 +76,10 @@ base::Result<PoolPlan> ExternalSql::make_plan() const {
     const auto count = static_cast<std::size_t>(chosen_servers_.value_or(settings_->servers));
     if (count == 0 || !is_needed_ || settings_->ksqldb) return PoolPlan();
     if (!settings_->config) return settings_->config.error();
-    return PoolPlan{*settings_->config, std::vector(count, ServerPlacement{{"127.0.0.1", 0}})};
+
+    ServerConfig config = *settings_->config;
+    config.environment[components::cluster_id_variable] = model_.cluster.cluster_id;
+    return PoolPlan{std::move(config), std::vector(count, ServerPlacement{{"127.0.0.1", 0}})};
 }
 
 base::Error ExternalSql::why_off() const {

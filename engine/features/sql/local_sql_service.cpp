@@ -83,6 +83,7 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
     config.kill_with_parent = true;
     config.properties["bootstrap.servers"] = access.bootstrap;
     config.environment["RIPARIUM_HELPER_CLUSTER"] = access.bootstrap; // See ServerCheck.java.
+    config.environment[components::cluster_id_variable] = access.cluster_id;
     config.properties.merge(kafka_connect::local_client_properties(access));
     const std::string key = access.identity_pem.substr(0, access.identity_pem.find("-----BEGIN CERTIFICATE"));
     const std::string certificates = access.identity_pem.substr(key.size());

@@ -173,6 +173,7 @@ base::CommandLine worker_command(const WorkerConfig& config, const std::filesyst
                               folder / "worker.properties"});
     command.arguments = base::as_helper(base::HelperKind::connect_worker, command.arguments);
     command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
+    command.environment[components::cluster_id_variable] = config.access.cluster_id;
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.
     if (config.group.empty())
         command.environment.insert({{"KAFKA_BOOTSTRAP_SERVERS", config.access.bootstrap},

@@ -18,6 +18,7 @@ struct KafkaAccess {
     std::string trusted_pem;  ///< Empty for the plaintext listener.
     std::string identity_pem; ///< The key and the certificate chain, for mutual TLS.
     bool iam = false;         ///< The credentials come from the worker's environment.
+    std::string cluster_id{}; ///< The clients refuse a broker with another ID.
     bool operator==(const KafkaAccess&) const = default;
 };
 

@@ -40,6 +40,7 @@ std::string root_cause_of_event(std::string_view message) {
 
 std::string_view next_step_after_exit(std::string_view error) {
     constexpr std::pair<std::string_view, std::string_view> steps[] = {
+        {"INCONSISTENT_CLUSTER_ID", "The worker starts once the address leads to its own cluster."},
         {"BindException", "Another program uses the worker's port. Stop that program."},
         {"AuthorizationException",
          "The worker may not use its topics or its group. Allow them in the ACLs or in the execution role. "

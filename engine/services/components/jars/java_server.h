@@ -5,6 +5,9 @@
 
 namespace components {
 
+/// The environment variable with the cluster ID that a server's Kafka clients require (ClusterIdCheck.java).
+inline constexpr const char* cluster_id_variable = "RIPARIUM_HELPER_CLUSTER_ID";
+
 /// Environment variables, or the entries of a .properties file.
 using Settings = std::map<std::string, std::string>;
 
