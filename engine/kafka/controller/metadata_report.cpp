@@ -176,6 +176,7 @@ void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
         const bool just_created = topic && delta.new_topics.contains(topic->id);
         if (resource.type == Type::topic && !topic) continue;
         for (const std::string& key : keys) {
+            if (key == metadata::config_owner_key) continue;
             auto value = reported_value(image, resource, key);
             auto warning = api::no_effect_warning(key);
             if (!warning && resource.type == Type::broker && !metadata::find_listener_config(key) &&

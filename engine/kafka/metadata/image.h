@@ -19,6 +19,9 @@
 
 namespace metadata {
 
+/// A broker config that exists only while the broker is unregistered: the ID of its log directory.
+inline constexpr const char* config_owner_key = "riparium.unregistered.directory.id";
+
 using base::BrokerId;
 using base::LeaderEpoch;
 using base::Offset;

@@ -308,6 +308,30 @@ private slots:
         QCOMPARE(cluster.core.unregister_broker(r).response.error_code,
                  code(ErrorCode::broker_id_not_registered));
     }
+    void only_the_same_directory_gets_the_configs_of_an_unregistered_broker() {
+        for (const bool is_new : {false, true}) {
+            Cluster cluster;
+            metadata::ConfigRecord config;
+            config.resource_type = static_cast<std::int8_t>(metadata::ConfigResourceType::broker);
+            config.resource_name = "3";
+            config.name = "log.retention.ms";
+            config.value = "60000";
+            cluster.write({metadata::versioned(std::move(config))});
+
+            cluster.kill_broker(3);
+            wire::UnregisterBrokerRequest removal;
+            removal.broker_id = 3;
+            cluster.commit(cluster.core.unregister_broker(removal));
+
+            auto request = Cluster::registration(3, 2);
+            if (is_new) request.log_dirs = {uuid_of(0xd2, 3)};
+            cluster.commit(cluster.core.register_broker(request, cluster.next, cluster.now));
+
+            const auto& configs = cluster.image().configs_of(metadata::ConfigResourceType::broker, "3");
+            QCOMPARE(configs.contains("log.retention.ms"), !is_new);
+            QVERIFY(!configs.contains(metadata::config_owner_key));
+        }
+    }
     void a_controller_registers() {
         Cluster cluster(0);
         wire::ControllerRegistrationRequest r;

@@ -110,10 +110,32 @@ void append_cordoned(const BrokerRegistration& broker, const std::vector<base::U
     records.push_back(versioned(std::move(r)));
 }
 
-std::vector<ConfigRecord> broker_config_deletions(const ClusterImage& image, BrokerId id) {
-    const std::string name = std::to_string(id.value);
+/// Notes whose configs an unregistered broker leaves behind. Its directory ID survives any crash.
+void append_config_owner(const ClusterImage& image, const BrokerRegistration& broker,
+                         std::vector<VersionedRecord>& records) {
+    const std::string name = std::to_string(broker.id.value);
+    if (broker.directories.empty() || image.configs_of(ConfigResourceType::broker, name).empty()) return;
+
+    ConfigRecord owner;
+    owner.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
+    owner.resource_name = name;
+    owner.name = config_owner_key;
+    owner.value = broker.directories.front().text();
+    records.push_back(versioned(std::move(owner)));
+}
+
+/// A new broker with the ID of a removed one must not inherit its configs. One that returns keeps them.
+std::vector<ConfigRecord> broker_config_deletions(const ClusterImage& image,
+                                                  const wire::BrokerRegistrationRequest& request) {
+    const std::string name = std::to_string(request.broker_id);
+    const auto& configs = image.configs_of(ConfigResourceType::broker, name);
+    const auto owner = configs.find(config_owner_key);
+    const auto is_owner = [&](const base::Uuid& directory) { return directory.text() == owner->second; };
+    const bool has_returned = owner != configs.end() && std::ranges::any_of(request.log_dirs, is_owner);
+
     std::vector<ConfigRecord> deletions;
-    for (const auto& [key, value] : image.configs_of(ConfigResourceType::broker, name)) {
+    for (const auto& [key, value] : configs) {
+        if (has_returned && key != config_owner_key) continue;
         ConfigRecord& deletion = deletions.emplace_back();
         deletion.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
         deletion.resource_name = name;
@@ -204,10 +226,8 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
             change_partitions({.unclean_shutdown = id}, decision.records);
         else if (existing != nullptr)
             change_partitions({.leaving = id}, decision.records);
-        // A new broker may have the ID of a removed one, and must not inherit its configs. A broker that
-        // returns after a failed removal has shut down cleanly, and keeps them.
-        if (existing == nullptr && request.previous_broker_epoch < 0)
-            for (ConfigRecord& deletion : broker_config_deletions(image_, id))
+        if (existing == nullptr)
+            for (ConfigRecord& deletion : broker_config_deletions(image_, request))
                 decision.records.push_back(versioned(std::move(deletion)));
         // The decision may span several batches, and a broker that has applied its epoch must have seen all.
         record.broker_epoch = next_offset.value + std::ssize(decision.records);
@@ -347,6 +367,7 @@ ControllerCore::unregister_broker(const wire::UnregisterBrokerRequest& request) 
         change_partitions({.unclean_shutdown = broker->id}, decision.records);
     else
         change_partitions({.leaving = broker->id}, decision.records);
+    append_config_owner(image_, *broker, decision.records);
     UnregisterBrokerRecord r;
     r.broker_id = broker->id.value;
     r.broker_epoch = broker->epoch;
