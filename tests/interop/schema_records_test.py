@@ -8,6 +8,7 @@ import unittest
 import serializers
 from serializers import ORDER, TYPES
 from server import CTL, Folder, serve, run_cli
+from waiting import until
 
 
 def order_options(kind):
@@ -72,6 +73,22 @@ class SchemaRecords(unittest.TestCase):
         self.assertIn(b'record 5001', done.stderr)
         self.assertIn(b'line 5001: value was edited', self.ctl('apply', '-f', folder / 'seeded.yaml', '--yes', code=None).stderr)
         self.assertEqual(self.ctl('consume', 'unchanged').stdout, b'')
+
+    def test_a_bad_line_late_in_a_long_pipe_writes_nothing(self):
+        self.create('piped')
+        line = json.dumps({'value': 'x' * 100_000}) + '\n'
+
+        refusal = self.ctl('produce', 'piped', '--json', stdin=line * 700 + '{\n', code=1).stderr
+        self.assertRegex(refusal, b'record 701.*Nothing was written')
+        self.assertEqual(self.ctl('consume', 'piped').stdout, b'')
+
+    def test_a_live_stream_is_sent_and_its_error_says_where_to_resume(self):
+        self.create('live')
+        command = [CTL, 'produce', 'live', '--json', '-d', self.data_dir]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stderr=subprocess.PIPE, bufsize=0) as producer:
+            producer.stdin.write(b'{"value": "first"}\n')
+            until(lambda: self.ctl('consume', 'live').stdout, 'the first record')
+            self.assertIn(b'1 record was written. Resume from line 2.', producer.communicate(b'{\n')[1])
 
     def test_an_unknown_id_is_explained(self):
         record = b'\0\0\0\x03\xe7\x06abc'

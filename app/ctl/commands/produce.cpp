@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fmt/format.h>
+#include <fstream>
 #include <iostream>
 #include <limits>
 #include <poll.h>
@@ -133,24 +134,46 @@ public:
         } while (!ended_ && text.size() - before < enough && ::poll(&more, 1, 0) > 0);
         return !ended_;
     }
-    /// Like read(), but waits a moment for more, so that a piped export is checked as a whole.
-    bool read_ahead(std::string& text) {
-        constexpr std::size_t max_bytes = 64 << 20;
-        constexpr int pause_ms = 250;
-        read(text);
-
-        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+    /// Returns whether input, or its end, arrives in time.
+    static bool await_input(std::chrono::milliseconds timeout) {
         pollfd more{STDIN_FILENO, POLLIN, 0};
-        while (!ended_ && text.size() < max_bytes && std::chrono::steady_clock::now() < deadline &&
-               ::poll(&more, 1, pause_ms) > 0)
-            read(text);
-        return !ended_;
+        return ::poll(&more, 1, static_cast<int>(timeout.count())) != 0;
     }
     int read_error() const { return read_error_; }
 
 private:
     bool ended_ = false;
     int read_error_ = 0;
+};
+
+/// Holds checked input in a private file without a name, which disappears with the process.
+class InputSpool {
+public:
+    InputSpool() {
+        const char* folder = std::getenv("TMPDIR");
+        std::string path = fmt::format("{}/riparium-input-XXXXXX", folder && *folder ? folder : "/tmp");
+        const int descriptor = ::mkstemp(path.data());
+        if (descriptor < 0) return;
+
+        file_.open(path, std::ios::in | std::ios::out | std::ios::binary);
+        ::unlink(path.c_str());
+        ::close(descriptor);
+    }
+
+    bool append(std::string_view text) { return file_.write(text.data(), std::ssize(text)).flush().good(); }
+    void rewind() { file_.seekg(0); }
+    bool at_end() const { return file_.eof(); }
+
+    /// Appends the next part to `text`. Returns false at the end or on failure.
+    bool read(std::string& text) {
+        std::string part(1 << 20, '\0');
+        file_.read(part.data(), std::ssize(part));
+        text.append(part, 0, static_cast<std::size_t>(file_.gcount()));
+        return file_.gcount() > 0;
+    }
+
+private:
+    std::fstream file_;
 };
 
 class RecordSender {
@@ -161,18 +184,18 @@ public:
                  Mode mode)
         : client_(client), options_(options), importer_(call), mode_(mode) {}
 
-    /// Reads standard input to its end. Prints the error and returns false on failure.
-    bool send_input() {
+    /// Reads standard input to its end, after `text`. Prints the error and returns false on failure.
+    bool send_input(std::string text = {}) {
         StdinReader input;
-        std::string text;
         for (bool more = true; more;) {
-            more = options_.as_json && record_number_ == 0 ? input.read_ahead(text) : input.read(text);
+            more = input.read(text);
             if (options_.whole && more) continue;
             if (!send_complete_records(text, !more)) return false;
         }
 
         if (input.read_error() == 0) return true;
-        report_failure(fmt::format("standard input cannot be read: {}.", std::strerror(input.read_error())));
+        report_failure(fmt::format("standard input cannot be read: {}.{}", std::strerror(input.read_error()),
+                                   written()));
         return false;
     }
 
@@ -239,14 +262,19 @@ public:
                                        options_.prototype.topic));
     }
 
-private:
+    /// Says what was written before a failure.
     std::string written() const {
-        return records_written_ == 0
-                   ? " Nothing was written."
-                   : fmt::format(" The first {} {} written.", pluralize(records_written_, "record"),
-                                 records_written_ == 1 ? "was" : "were");
+        if (records_written_ == 0) return " Nothing was written.";
+
+        std::string text = fmt::format(" The first {} {} written.", pluralize(records_written_, "record"),
+                                       records_written_ == 1 ? "was" : "were");
+        if (options_.samples == 0)
+            text += fmt::format(" Resume from {} {}.", options_.end == '\n' ? "line" : "record",
+                                records_written_ + 1);
+        return text;
     }
 
+private:
     client::WaitingClient& client_;
     const ProduceOptions& options_;
     client::ProducerSequences producer_;
@@ -254,6 +282,47 @@ private:
     Mode mode_;
     std::int64_t record_number_ = 0, records_written_ = 0;
 };
+
+/// Checks a pipe to its end before anything is sent, unless it turns out to be a live stream (decision 0144).
+/// Prints the error and returns false on failure.
+bool send_checked_pipe(RecordSender& checker, RecordSender& sender) {
+    using Clock = std::chrono::steady_clock;
+    constexpr std::size_t max_spooled_bytes = std::size_t{4} << 30;
+    constexpr Clock::duration max_wait = std::chrono::seconds(1);
+    constexpr std::chrono::microseconds wait_per_byte(1); // A live stream is slower than 1 MB/s.
+
+    StdinReader input;
+    InputSpool spool;
+    std::string unchecked;
+    Clock::duration wait_budget = max_wait;
+    for (std::size_t spooled = 0; spooled < max_spooled_bytes;) {
+        std::string part;
+        const bool more = input.read(part);
+        if (input.read_error() != 0 || !spool.append(part)) {
+            report_failure("standard input cannot be copied to a temporary file. Nothing was written. Set "
+                           "TMPDIR to a writable folder with free space, or redirect the input from a file.");
+            return false;
+        }
+        spooled += part.size();
+        unchecked += part;
+        if (!checker.send_complete_records(unchecked, !more)) return false;
+
+        wait_budget = std::min<Clock::duration>(max_wait, wait_budget + wait_per_byte * std::ssize(part));
+        const auto timeout = std::chrono::duration_cast<std::chrono::milliseconds>(wait_budget);
+        const auto waiting_since = Clock::now();
+        if (!more || timeout.count() <= 0 || !StdinReader::await_input(timeout)) break;
+        wait_budget -= Clock::now() - waiting_since;
+    }
+
+    std::string unsent;
+    spool.rewind();
+    while (spool.read(unsent))
+        if (!sender.send_complete_records(unsent, false)) return false;
+    if (spool.at_end()) return sender.send_input(std::move(unsent));
+
+    report_failure("the temporary copy of standard input cannot be read." + sender.written());
+    return false;
+}
 
 /// Returns what the equivalent commands of a session declare.
 api::Impact produce_impact(const Invocation& call, const ProduceOptions& options) {
@@ -290,6 +359,9 @@ int produce(const Invocation& call) {
             return exit_failed;
         if (::lseek(STDIN_FILENO, start, SEEK_SET) < 0)
             return report_failure("standard input cannot be read again. Pass it through a pipe.");
+    } else if (options->as_json && !options->whole && !::isatty(STDIN_FILENO)) {
+        RecordSender checker(call, **client, *options, RecordSender::Mode::check_only);
+        return send_checked_pipe(checker, sender) ? sender.report_total() : exit_failed;
     }
     return sender.send_input() ? sender.report_total() : exit_failed;
 }
