@@ -14,6 +14,8 @@
 #include "session/local/control/cluster_access.h"
 
 #include <condition_variable>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <mutex>
 #include <utility>
 
@@ -131,6 +133,24 @@ api::CopyProgress failed_copy(std::string message) {
     return progress;
 }
 
+/// Adds to a failure what the run has left on the target.
+api::CopyProgress with_writes_listed(api::CopyProgress result) {
+    if (result.phase != api::CopyPhase::failed) return result;
+
+    std::vector<std::string> writes;
+    if (result.schemas > 0) writes.push_back(fmt::format("schema versions ({})", result.schemas));
+    if (!result.created_topics.empty())
+        writes.push_back(fmt::format("new topics ({})", fmt::join(result.created_topics, ", ")));
+    if (result.bytes > 0) writes.push_back(fmt::format("records ({} bytes)", result.bytes));
+    if (result.groups > 0) writes.push_back(fmt::format("offsets of groups ({})", result.groups));
+    if (result.acls > 0) writes.push_back(fmt::format("ACLs ({})", result.acls));
+    if (result.wrote_checkpoints) writes.emplace_back("the copy's checkpoints");
+
+    if (!writes.empty())
+        result.failure += fmt::format(" Already written to the target: {}.", fmt::join(writes, ", "));
+    return result;
+}
+
 } // namespace
 
 api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRef& to,
@@ -148,7 +168,7 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     api::CopyProgress registry;
     if (options.schemas && options.topic_patterns.empty()) {
         copy_registry(from, to, stop, on_progress, registry);
-        return registry;
+        return with_writes_listed(std::move(registry));
     }
 
     // The topics are checked, then the schemas are checked and written, and then the topics are written.
@@ -176,7 +196,7 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
         result.phase = api::CopyPhase::verifying;
         copy_registry(from, to, stop, on_progress, result);
     }
-    return result;
+    return with_writes_listed(std::move(result));
 }
 
 } // namespace app

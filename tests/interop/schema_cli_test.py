@@ -146,6 +146,22 @@ class Safety(Case):
         self.ctl(f'{copy} empty')
         self.assertIn('FULL_TRANSITIVE', self.ctl('schema config s -d b'))
 
+    def test_a_copy_that_the_target_denies_writes_nothing(self):
+        self.register(self.cluster('a')[1], 'added', record())
+        self.ctl('context add guarded --read-write ' + ' '.join(self.cluster('b')))
+        self.ctl('topic create nocreate nowrite -d a')
+        self.ctl('produce nowrite -d a', '{}')
+        self.ctl('acl allow --principal ANONYMOUS --operation create --operation describe --topic nowrite -d b')
+        self.ctl('acl allow --principal ANONYMOUS --operation write --topic nocreate -d b')
+        self.ctl('acl allow --principal ANONYMOUS --operation all --cluster -d b')
+        self.ctl('acl deny --principal ANONYMOUS --operation create --cluster -d b')
+
+        for topic in 'nocreate', 'nowrite':
+            refusal = self.ctl(f'copy --from a --to guarded --schemas --topic {topic}', code=1)
+            self.assertIn('TOPIC_AUTHORIZATION_FAILED', refusal)
+            self.assertNotIn('added', self.ctl('schema list -d b'))
+            self.assertNotIn('Already written', refusal)
+
     def test_the_confirmation_of_a_copy_counts_its_subjects(self):
         self.register(self.cluster('a')[1], 's', record())
         self.ctl('context add prod --production --read-write ' + ' '.join(self.cluster('b')))

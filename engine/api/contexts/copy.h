@@ -47,8 +47,10 @@ struct CopyProgress {
     std::int32_t acls = 0;
     std::string retrying; ///< The error that the copy is currently retrying, if any.
     std::vector<std::string> warnings;
-    std::string failure;      ///< In phase `failed`: the cause and the next step.
-    std::int32_t schemas = 0; ///< Schema versions written in this run.
+    std::string failure;                       ///< In phase `failed`: the cause and the next step.
+    std::int32_t schemas = 0;                  ///< Schema versions written in this run.
+    std::vector<std::string> created_topics{}; ///< In this run.
+    bool wrote_checkpoints = false;            ///< In this run.
 };
 
 } // namespace api

@@ -98,6 +98,7 @@ api::CopyProgress Copier::run() {
         result.failure = fmt::format("The copy failed: {}. Run it again to resume.", error.what());
     }
     if (!result.failure.empty()) result.phase = CopyPhase::failed;
+    result.wrote_checkpoints = store_.run() >= 0;
     result.retrying.clear();
     filter_.summarize();
     for (auto& [name, topic] : state_.topics) {
@@ -256,6 +257,7 @@ void Copier::prepare_to_write() {
     if (has_written && std::ranges::none_of(state_.topics, needs_partitions)) return;
 
     state_.locate_all(source_); // It throws while a partition has no leader.
+    check_target_permissions(state_);
     const bool is_resumed = check_target_partitions(state_);
     if (!is_resumed && !has_written) filter_.check_masks();
     if (!hooks_.before_first_write) return;

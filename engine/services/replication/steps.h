@@ -14,6 +14,8 @@ namespace replication {
 /// Returns a warning if the source is read as User:ANONYMOUS and its ACLs may hide topics that the patterns
 /// match.
 std::optional<std::string> hidden_topics_warning(CopyState& state);
+/// Fails if the target reports that it denies creating, extending or writing a topic. It changes nothing.
+void check_target_permissions(CopyState& state);
 /// Creates the missing topics and partitions on the target.
 void create_topics(CopyState& state, CheckpointStore& store);
 /// Adjusts the target's configs so that it accepts and keeps the records as they are.

@@ -1,5 +1,6 @@
 // Creates and configures the target topics.
 
+#include "kafka/wire/messages/admin/topics.h"
 #include "kafka/client/admin/acls.h"
 #include "kafka/wire/messages/metadata.h"
 #include "services/replication/selection.h"
@@ -58,6 +59,7 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
     const std::int16_t replication_factor = topic.replication_factor;
     for (;;) {
         const auto created = state.loop().wait(state.target.client().create_topic(topic));
+        if (created) state.progress.created_topics.push_back(topic.name);
         if (created || created.error().code == ErrorCode::topic_already_exists) break;
         const base::Error& error = created.error();
         const bool refusal = is_config_refusal(error.code);
@@ -175,7 +177,71 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
     return changed;
 }
 
+/// Only a denial counts, because create_with_accepted_configs() works around other refusals.
+void check_may_create(Cluster& target, const std::vector<std::string>& names) {
+    wire::CreateTopicsRequest request;
+    request.validate_only = true;
+    request.timeout_ms = 4'000;
+    for (const std::string& name : names) {
+        if (target.find(name)) continue;
+        auto& topic = request.topics.emplace_back();
+        topic.name = name;
+        topic.num_partitions = 1;
+        topic.replication_factor = 1;
+    }
+    if (request.topics.empty()) return;
+
+    const auto response =
+        target.call<wire::CreateTopicsResponse>(target.metadata().nodes[0].id, std::move(request));
+    for (const auto& topic : response.topics) {
+        const auto code = static_cast<ErrorCode>(topic.error_code);
+        if (code == ErrorCode::topic_authorization_failed || code == ErrorCode::cluster_authorization_failed)
+            throw_error(topic.error_code, fmt::format("create topic {} on the target", topic.name));
+    }
+}
+
+/// Uses the authorized operations (KIP-430), which are also reported for a topic that does not exist.
+void check_may_write(CopyState& state, const std::vector<std::string>& names) {
+    wire::MetadataRequest request;
+    request.allow_auto_topic_creation = false;
+    request.include_topic_authorized_operations = true;
+    request.topics.emplace();
+    for (const std::string& name : names) request.topics->emplace_back().name = name;
+    const auto response =
+        state.target.call<wire::MetadataResponse>(state.target.metadata().nodes[0].id, std::move(request));
+
+    for (const auto& topic : response.topics) {
+        const std::string name = topic.name.value_or("");
+        const bool is_hidden =
+            static_cast<ErrorCode>(topic.error_code) == ErrorCode::topic_authorization_failed;
+        const std::int32_t allowed = topic.topic_authorized_operations;
+        if (!is_hidden && allowed <= 0) continue; // The broker does not report them.
+
+        const auto require = [&](wire::AclOperation operation, std::string_view action) {
+            if (is_hidden || (allowed & (1 << static_cast<int>(operation))) == 0)
+                throw_error(base::Error(ErrorCode::topic_authorization_failed),
+                            fmt::format("{} {} on the target", action, name));
+        };
+        require(wire::AclOperation::write, "write to");
+        if (name == checkpoint_topic) require(wire::AclOperation::read, "read");
+
+        const auto copy = state.topics.find(name);
+        const std::size_t present = topic.partitions.size();
+        if (copy != state.topics.end() && present > 0 && present < copy->second.partitions.size())
+            require(wire::AclOperation::alter, "add partitions to");
+    }
+}
+
 } // namespace
+
+void check_target_permissions(CopyState& state) {
+    if (state.target.metadata().nodes.empty()) throw CopyError{"The target lists no brokers.", true};
+
+    std::vector<std::string> names{std::string(checkpoint_topic)};
+    for (const auto& [name, topic] : state.topics) names.push_back(name);
+    check_may_create(state.target, names);
+    check_may_write(state, names);
+}
 
 std::optional<std::string> hidden_topics_warning(CopyState& state) {
     const client::ConnectionOptions& connection = state.source.client().options().connection;
