@@ -1366,6 +1366,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Hãy kiểm tra các thiết lập đã thay đổi: %1.</translation>
     </message>
     <message>
+        <source>The security groups block no client</source>
+        <translation>Các security group không chặn client nào</translation>
+    </message>
+    <message>
+        <source>These groups do not exist: %1. Use groups created in EC2.</source>
+        <translation>Các nhóm này không tồn tại: %1. Hãy dùng nhóm được tạo trong EC2.</translation>
+    </message>
+    <message>
         <source>The settings of the previous run are lost</source>
         <translation>Thiết lập của lần chạy trước đã mất</translation>
     </message>

@@ -24,7 +24,7 @@ BOOST_DESCRIBE_ENUM(Authentication, unknown, none, unsigned_token, sasl, passwor
 BOOST_DESCRIBE_ENUM(Rights, unknown, nothing, acls, unprotected, everything, iam_policies, schemas, metrics,
                     owner)
 BOOST_DESCRIBE_ENUM(AccessWarningKind, authentication_bypassed, unsigned_tokens, advertised_elsewhere,
-                    widened, settings_lost)
+                    widened, settings_lost, placeholder_groups)
 BOOST_DESCRIBE_ENUM(RecoveryStep, detected, replacing, catching_up, recovered, failed)
 BOOST_DESCRIBE_ENUM(StateReason, unknown, started, session_expired, connection_lost, shutting_down, caught_up,
                     disk_full)

@@ -353,7 +353,7 @@ class SecurityGroups(unittest.TestCase):
                        for number, zone in enumerate('abc', 1)]
             brokers, app = (ec2.create_security_group(GroupName=name, Description=name, VpcId=vpc)['GroupId'] for name in ('brokers', 'app'))
             request = aws.provisioned(EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'PLAINTEXT', 'InCluster': True}})
-            request['BrokerNodeGroupInfo'].update(ClientSubnets=subnets[:2], SecurityGroups=[brokers])
+            request['BrokerNodeGroupInfo'].update(ClientSubnets=subnets[:2], SecurityGroups=['sg-1', brokers])
             arn = account.create('guarded', Provisioned=request)
             self.address = account.brokers(arn).split(',')[0]
 
@@ -361,7 +361,7 @@ class SecurityGroups(unittest.TestCase):
                 return {'GroupId': brokers, 'IpPermissions': [{'IpProtocol': 'tcp', 'FromPort': port, 'ToPort': port, **source}]}
             ec2.authorize_security_group_ingress(**rule(9094, IpRanges=[{'CidrIp': '0.0.0.0/0'}]))
             self.expect('dropped')
-            missing = f'no inbound rule of {brokers} allows TCP port 9092 from 10.0.1.254 in {subnets[0]}'
+            missing = f'no inbound rule of sg-1 or {brokers} allows TCP port 9092 from 10.0.1.254 in {subnets[0]}'
             until(lambda: missing in ctl_output(data, 'events'), 'the missing rule is reported')
             ctl_output(data, 'topic', 'create', 'orders')  # The owner is never locked out.
 
@@ -385,12 +385,30 @@ class SecurityGroups(unittest.TestCase):
             self.expect('unanswered')
             self.expect('answered', security_groups=app)
 
+    def test_a_deleted_group_is_not_taken_for_a_made_up_one(self):
+        os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
+        with Folder() as folder, aws.Account(folder) as account:
+            ec2 = account.client('ec2')
+            group = ec2.create_security_group(GroupName='old', Description='old')['GroupId']
+            ec2.delete_security_group(GroupId=group)
+
+            request = aws.provisioned(**aws.PLAIN)
+            request['BrokerNodeGroupInfo']['SecurityGroups'] = [group]
+            arn = account.create('closed', Provisioned=request)
+            self.address = account.brokers(arn).split(',')[0]
+            self.expect('unanswered')
+
+            account.kill()
+            account.start().active(arn)
+            self.expect('unanswered')
+
     def test_a_made_up_group_allows_every_client_unless_the_account_is_strict(self):
         with Folder() as folder, aws.Account(folder) as account:
             request = aws.provisioned(**aws.PLAIN)
             request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-1']
             self.address = account.brokers(account.create('lenient', Provisioned=request)).split(',')[0]
             self.expect('answered')
+            until(lambda: 'placeholder_groups' in ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'), 'the warning')
             account.call_raw('PutSettings', strict=True)
             self.expect('unanswered')
             ctl_output(account.data_dir('lenient'), 'topic', 'create', 'orders')  # The owner uses the same listener.

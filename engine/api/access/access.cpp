@@ -183,6 +183,8 @@ std::vector<AccessWarning> access_warnings(const std::vector<EntryPoint>& entrie
         warnings.push_back({advertised_elsewhere, {}, facts.foreign_addresses});
     if (!facts.widened_settings.empty()) warnings.push_back({widened, {}, facts.widened_settings});
     if (facts.previous_settings_lost) warnings.push_back({settings_lost});
+    if (!facts.placeholder_groups.empty())
+        warnings.push_back({placeholder_groups, {}, facts.placeholder_groups});
     return warnings;
 }
 

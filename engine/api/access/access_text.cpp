@@ -121,6 +121,10 @@ std::string access_warning_text(const AccessWarning& warning) {
             "Access may be wider than in the previous run, because these settings have changed: {}. If that "
             "is not intended, restore them in the cluster file or the start options.",
             subjects_text(warning));
+    case AccessWarningKind::placeholder_groups:
+        return fmt::format("The security groups block no client, because they do not exist: {}. To test "
+                           "inbound rules, use groups from 'aws ec2 create-security-group'.",
+                           subjects_text(warning));
     case AccessWarningKind::settings_lost:
         return "The settings of the previous run are lost, because nodes.json was missing or damaged. Check "
                "the listeners, the firewall and allow.everyone.if.no.acl.found.";

@@ -86,7 +86,8 @@ struct AccessFacts {
     std::vector<EntryPoint> process_entry_points{};      ///< Those that the process opens beside the cluster.
     std::vector<std::string> foreign_addresses{};        ///< Advertised, but not the brokers' own.
     std::vector<std::string> widened_settings{};         ///< They may admit more than in the previous run.
-    bool previous_settings_lost = false; ///< The cluster has run before, with unknown settings.
+    bool previous_settings_lost = false;           ///< The cluster has run before, with unknown settings.
+    std::vector<std::string> placeholder_groups{}; ///< Set if all security groups are made up.
     bool operator==(const AccessFacts&) const = default;
 };
 
@@ -96,6 +97,7 @@ enum class AccessWarningKind {
     advertised_elsewhere, ///< `subjects` are the addresses.
     widened,              ///< `subjects` are keys of the cluster file.
     settings_lost,
+    placeholder_groups, ///< `subjects` are their IDs.
 };
 
 struct AccessWarning {

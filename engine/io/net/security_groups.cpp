@@ -73,6 +73,7 @@ void IngressPolicy::fields(base::JsonFields& f) {
     f("rules", rules);
     f("subnets", subnets);
     f("localClient", local_client);
+    f.if_set("placeholders", placeholders);
 }
 
 bool IngressPolicy::is_closed(std::uint16_t port) const {

@@ -42,6 +42,7 @@ struct IngressPolicy {
     std::vector<IngressRule> rules;  ///< The rules of all of them.
     std::map<std::string, std::string> subnets; ///< CIDR ranges by subnet ID.
     Placement local_client;                     ///< The placement without the variables above.
+    std::vector<std::string> placeholders{};    ///< Made-up groups, if they are why `groups` is empty.
 
     /// Whether no rule has the port, so that it does not matter who connects.
     bool is_closed(std::uint16_t port) const;

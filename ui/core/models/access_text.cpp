@@ -112,6 +112,9 @@ AccessWarningText accessWarningText(const api::AccessWarning& warning) {
     case api::AccessWarningKind::widened:
         return {AccessText::tr("Access may be wider than in the previous run"),
                 AccessText::tr("Check these changed settings: %1.").arg(subjects)};
+    case api::AccessWarningKind::placeholder_groups:
+        return {AccessText::tr("The security groups block no client"),
+                AccessText::tr("These groups do not exist: %1. Use groups created in EC2.").arg(subjects)};
     case api::AccessWarningKind::settings_lost:
         return {AccessText::tr("The settings of the previous run are lost"),
                 AccessText::tr("Check the listeners, the network rules and the default of ACLs.")};

@@ -112,6 +112,7 @@ void Ec2Store::fields(base::JsonFields& f) {
     f("subnets", subnet_azs);
     f("securityGroups", security_groups);
     f.if_set("upstreamNetworkIds", upstream_ids);
+    f.if_set("lostSecurityGroups", lost_groups);
     f.if_set("upstreamNetworks", upstream_networks);
 }
 

@@ -140,6 +140,7 @@ struct Ec2Store {
     std::map<std::string, std::int64_t> subnet_azs; ///< Zero-based AZ index by subnet ID.
     std::set<std::string> security_groups;
     std::set<std::string> upstream_ids; ///< Those of the above that were found in the AWS emulator.
+    std::set<std::string> lost_groups;  ///< Security groups that the emulator had, and no longer lists.
     std::map<std::string, UpstreamNetwork> upstream_networks; ///< By region.
 
     /// Whether the ID exists only here: it belongs to the default VPC, or was created for a request.

@@ -87,6 +87,7 @@ bool update_network(Ec2Store& ec2, const std::string& region, UpstreamNetwork ne
         if (ec2.upstream_ids.contains(id) ||
             (group.is_default && std::ranges::any_of(network.subnets, shares_vpc)))
             network.groups.emplace(id, group);
+        if (!network.groups.contains(id)) ec2.lost_groups.insert(id);
     }
     return std::exchange(stored, network) != network;
 }
@@ -121,9 +122,19 @@ net::IngressPolicy ingress_policy(const Ec2Store& ec2, const msk::ClusterInfo& c
     }
     policy.local_client.groups = {default_group};
     if (groups.empty()) policy.groups = {default_group};
+
+    const auto has_existed = [&](const std::string& id) {
+        return network.groups.contains(id) || ec2.upstream_ids.contains(id) || ec2.lost_groups.contains(id);
+    };
+    if (!strict && std::ranges::none_of(policy.groups, has_existed)) {
+        net::IngressPolicy open;
+        open.placeholders = groups;
+        std::erase(open.placeholders, std::string(Ec2Store::default_security_group));
+        return open;
+    }
+
     for (const std::string& id : policy.groups) {
         const UpstreamNetwork::Group* group = find_in(network.groups, id);
-        if (!group && !strict) return {};
         if (group) policy.rules.insert(policy.rules.end(), group->rules.begin(), group->rules.end());
         if (!group && id == Ec2Store::default_security_group) policy.rules.push_back({id});
         if (!group && id == Ec2Store::default_security_group && id != default_group)

@@ -12,8 +12,8 @@ namespace gateway {
 
 class AwsGateway;
 
-/// Returns the rules that the cluster's listeners apply. A group that exists only in the gateway has no rules
-/// to read, so it allows every client unless the account is `strict`. Pure.
+/// Returns the rules that the cluster's listeners apply. An unknown group admits nobody. If none of the
+/// groups has ever existed and the account is not `strict`, every client may connect. Pure.
 net::IngressPolicy ingress_policy(const Ec2Store& ec2, const msk::ClusterInfo& cluster, bool strict);
 
 /// How an AWS service reaches a cluster.

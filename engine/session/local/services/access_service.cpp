@@ -136,6 +136,7 @@ void AccessService::read_rules(api::AccessFacts& facts) const {
             facts.firewall->push_back({count.rule.from, count.rule.first_port, count.rule.last_port});
     }
 
+    facts.placeholder_groups = cluster_.network_rules->security_groups.policy()->placeholders;
     facts.security_groups.reset();
     if (const auto policy = cluster_.network_rules->security_groups.policy(); !policy->groups.empty()) {
         facts.security_groups.emplace();
