@@ -409,6 +409,7 @@ class SecurityGroups(unittest.TestCase):
             self.address = account.brokers(account.create('lenient', Provisioned=request)).split(',')[0]
             self.expect('answered')
             until(lambda: 'placeholder_groups' in ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'), 'the warning')
+            self.assertIn('aws_endpoint', ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'))
             account.call_raw('PutSettings', strict=True)
             self.expect('unanswered')
             ctl_output(account.data_dir('lenient'), 'topic', 'create', 'orders')  # The owner uses the same listener.

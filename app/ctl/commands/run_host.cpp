@@ -112,7 +112,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         options.data_dir = plan.folder;
         options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
-        if (plan.aws) options.entry_points.push_back(aws_entry_point(api::ListenerReach::machine));
+        if (plan.aws) options.entry_points.push_back(api::aws_entry_point(api::ListenerReach::machine));
         options.resources = access_rules_of(plan.resources);
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)

@@ -100,7 +100,7 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     ClusterAccountOptions& account = arguments.aws.emplace();
     if (!file.empty()) account.declared = *declared;
     const auto reach = arguments.container ? api::ListenerReach::network : api::ListenerReach::machine;
-    arguments.options.entry_points.push_back(aws_entry_point(reach));
+    arguments.options.entry_points.push_back(api::aws_entry_point(reach));
     if (!arguments.container) return {};
     if (arguments.container->token().empty())
         return Error(ErrorCategory::invalid_config,

@@ -49,6 +49,11 @@ struct EntryPoint {
     bool operator==(const EntryPoint&) const = default;
 };
 
+/// Describes the AWS endpoint of the cluster's account.
+inline EntryPoint aws_entry_point(ListenerReach reach) {
+    return {"aws_endpoint", reach, Authentication::iam, Rights::iam_policies};
+}
+
 /// The sockets of all brokers that have the same kind, reach and certificate mode.
 struct BoundListener {
     ListenerKind kind = ListenerKind::plaintext;

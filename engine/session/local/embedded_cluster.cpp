@@ -68,7 +68,7 @@ struct EmbeddedCluster::Services {
     RemoteSegmentsService remote_segments{cluster};
     WorkloadService workload{cluster, security};
     DefaultPortService default_port{cluster};
-    AccessService access{cluster};
+    AccessService access{cluster, account};
     FeatureHost features{{cluster, approvals, account, security, local_admin}};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 

@@ -57,9 +57,4 @@ private:
     std::unique_ptr<gateway::Account> account_;
 };
 
-/// Describes the endpoint of a ClusterAccount for EmbeddedOptions::entry_points.
-inline api::EntryPoint aws_entry_point(api::ListenerReach reach) {
-    return {"aws_endpoint", reach, api::Authentication::iam, api::Rights::iam_policies};
-}
-
 } // namespace ctl

@@ -65,6 +65,17 @@ void warn_of_overridden_restrictions(const ClusterContext& cluster) {
                     cluster.row.name, fmt::to_string(fmt::join(keys, ", ")));
 }
 
+/// A cluster with its own account has declared the endpoint before it opens.
+std::vector<api::EntryPoint> with_aws_endpoint(std::vector<api::EntryPoint> entries, const std::string& url) {
+    const bool is_local = url.starts_with("http://127.") || url.starts_with("http://[::1]:");
+    const api::EntryPoint endpoint =
+        api::aws_entry_point(is_local ? api::ListenerReach::machine : api::ListenerReach::network);
+
+    if (!url.empty() && std::ranges::count(entries, endpoint.name, &api::EntryPoint::name) == 0)
+        entries.push_back(endpoint);
+    return entries;
+}
+
 } // namespace
 
 base::Result<> AccessService::prepare() {
@@ -99,7 +110,6 @@ void AccessService::tick() {
 
 void AccessService::update_row() {
     api::AccessFacts& facts = cluster_.row.security.access.emplace();
-    facts.process_entry_points = cluster_.options.entry_points;
     read_rules(facts);
 
     const bool is_for_containers = cluster_.layout.listeners.reach == api::ListenerReach::containers;
@@ -128,6 +138,7 @@ void AccessService::update_row() {
 
 void AccessService::read_rules(api::AccessFacts& facts) const {
     facts.authorization = cluster_.state.authorization();
+    facts.process_entry_points = with_aws_endpoint(cluster_.options.entry_points, account_.endpoint());
 
     facts.firewall.reset();
     if (cluster_.layout.network_rules) {

@@ -3,6 +3,7 @@
 // api::access_of() at the start and whenever it changes. Thread: control. Source: decision 0146.
 
 #include "session/local/cluster_context.h"
+#include "session/local/services/account_service.h"
 
 #include <set>
 
@@ -10,7 +11,8 @@ namespace local {
 
 class AccessService final : public ClusterService {
 public:
-    explicit AccessService(ClusterContext& cluster) : cluster_(cluster) {}
+    AccessService(ClusterContext& cluster, const AccountService& account)
+        : cluster_(cluster), account_(account) {}
 
     void register_commands(router::CommandRouter&) override {}
     base::Result<> prepare() override;
@@ -23,6 +25,7 @@ private:
     void log_changes();
 
     ClusterContext& cluster_;
+    const AccountService& account_;
     std::vector<std::string> widened_at_start_; ///< Without the keys that have been narrowed again.
     std::set<std::string> logged_;              ///< The lines that are still true.
 };

@@ -43,6 +43,11 @@ base::Result<> AccountService::prepare() {
                                    applied.error().detail));
 }
 
+void AccountService::on_stopped() {
+    document_.clear(); // The next start reads the account again.
+    endpoint_.clear();
+}
+
 void AccountService::reapply() {
     (void)apply(document_.empty() ? "{}" : document_); // The document was accepted before.
 }
@@ -70,6 +75,7 @@ base::Result<> AccountService::save() const {
 base::Result<> AccountService::use_account(std::string document) {
     if (const auto applied = apply(document); !applied) return applied;
     document_ = std::move(document);
+    endpoint_ = base::text_at(base::parse_object(document_).value_or(base::JsonObject()), "endpoint");
     cluster_.network_rules->defers_iam_clients = false;
     return cluster_.fleet ? save() : base::Result<>(); // Otherwise the next start saves it.
 }

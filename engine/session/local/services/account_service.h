@@ -13,12 +13,14 @@ public:
 
     void register_commands(router::CommandRouter& router) override;
     base::Result<> prepare() override;
-    void on_stopped() override { document_.clear(); } // The next start reads the account again.
+    void on_stopped() override;
 
     /// Shared with every node.
     const std::shared_ptr<node::Account>& account() const { return account_; }
     /// The JSON of api::UseAccount. Empty if the cluster belongs to no account.
     const std::string& document() const { return document_; }
+    /// The URL of the account's AWS endpoint. Empty unless the account has reported one during this run.
+    const std::string& endpoint() const { return endpoint_; }
     /// Applies the account again after the reach of the listeners has changed.
     void reapply();
 
@@ -29,6 +31,7 @@ private:
 
     ClusterContext& cluster_;
     std::shared_ptr<node::Account> account_ = std::make_shared<node::Account>();
+    std::string endpoint_;
     std::string document_; ///< JSON. Empty if the cluster belongs to no account.
 };
 
