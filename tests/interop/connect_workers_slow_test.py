@@ -9,6 +9,7 @@ import socket
 import ssl
 import subprocess
 import unittest
+import urllib.error
 import urllib.request
 
 from kafka_connect import ConnectServer, install
@@ -67,6 +68,24 @@ class ConnectWorkers(unittest.TestCase):
         opener.addheaders = [('Authorization', 'Basic ' + login)]
         with opener.open(variables['SCHEMA_REGISTRY_URL'] + '/subjects') as response:
             self.assertEqual(json.load(response), [])
+
+        def is_refused():
+            try:
+                opener.open(variables['SCHEMA_REGISTRY_URL'] + '/subjects').close()
+            except urllib.error.HTTPError as error:
+                return error.code == 401
+            return False
+
+        certificate = pathlib.Path(server.ready['data_dir']) / 'security/connect-worker.pem'
+        issued = certificate.read_text()
+        server.ctl('connect', 'disable')
+        eventually(is_refused, 'the revocation of the password')
+        self.assertFalse(certificate.exists())
+
+        server.ctl('connect', 'enable')
+        self.copy('again')
+        self.assertTrue(is_refused())
+        self.assertNotEqual(certificate.read_text(), issued)
 
     def test_work_and_the_rest_api_survive_a_killed_worker_and_a_cut_az(self):
         server = self.serve(preset='ha')

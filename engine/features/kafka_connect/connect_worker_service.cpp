@@ -56,7 +56,7 @@ std::string connectors_fingerprint(local::ClusterContext& cluster) {
 ConnectWorkerService::ConnectWorkerService(local::ClusterContext& cluster,
                                            const local::ClusterApprovals& approvals,
                                            const local::AccountService& account,
-                                           const schema_registry::SchemaRegistryService& registry,
+                                           schema_registry::SchemaRegistryService& registry,
                                            const DeclaredConnectorService& declared)
     : cluster_(cluster), approvals_(approvals), account_(account), registry_(registry), declared_(declared),
       rest_(cluster, {"Kafka Connect", rest_port, fallback_rest_port},
@@ -195,7 +195,8 @@ api::WorkerGroupSpec ConnectWorkerService::default_spec(const base::JsonObject& 
     if (const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
         !registry.url.empty()) {
         spec.environment["SCHEMA_REGISTRY_URL"] = registry.url;
-        if (registry.basic_auth) spec.environment["SCHEMA_REGISTRY_USER_INFO"] = registry_.worker_user_info();
+        if (registry.basic_auth)
+            spec.environment["SCHEMA_REGISTRY_USER_INFO"] = registry_.helper_user_info(access_.principal());
     }
     return spec;
 }
@@ -217,7 +218,18 @@ PoolPlan ConnectWorkerService::make_plan() {
     return plan;
 }
 
+void ConnectWorkerService::revoke_unused_logins() {
+    const auto shares_certificate = [](const auto& group) {
+        return group.second.listener == WorkerAccess::Listener::automatic;
+    };
+    const bool is_enabled = wants_default_group() || std::ranges::any_of(named_groups_, shares_certificate);
+
+    if (access_.revoke_if_disabled(is_enabled, status_.find("") != nullptr))
+        registry_.revoke_helper(access_.principal());
+}
+
 std::uint64_t ConnectWorkerService::submit_plan() {
+    if (active_) revoke_unused_logins();
     if (!pool_ && !wants_default_group() && named_groups_.empty()) return 0;
     if (std::error_code ignored; !pool_)
         pool_.emplace(components::default_cache_folder(),

@@ -16,7 +16,7 @@ class ConnectWorkerService final : public local::ClusterService {
 public:
     ConnectWorkerService(local::ClusterContext& cluster, const local::ClusterApprovals& approvals,
                          const local::AccountService& account,
-                         const schema_registry::SchemaRegistryService& registry,
+                         schema_registry::SchemaRegistryService& registry,
                          const DeclaredConnectorService& declared);
 
     void register_commands(router::CommandRouter& router) override;
@@ -39,6 +39,7 @@ private:
     PoolPlan make_plan();
     /// Returns the plan's version. The pool is created for the first group.
     std::uint64_t submit_plan();
+    void revoke_unused_logins();
     /// Calls `done` when the status reflects the current plan, so that it lists no outdated worker as
     /// running.
     void after_plan(std::function<void()> done);
@@ -48,7 +49,7 @@ private:
     local::ClusterContext& cluster_;
     const local::ClusterApprovals& approvals_;
     const local::AccountService& account_;
-    const schema_registry::SchemaRegistryService& registry_;
+    schema_registry::SchemaRegistryService& registry_;
     const DeclaredConnectorService& declared_;
     const api::ConnectProperties user_environment_ = base::current_environment();
     std::optional<std::int32_t> choice_for_next_start_;

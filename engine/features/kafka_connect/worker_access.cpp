@@ -1,5 +1,6 @@
 #include "features/kafka_connect/worker_access.h"
 
+#include "base/log.h"
 #include "base/text.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/secrets.h"
@@ -67,6 +68,23 @@ api::ConnectProperties account_environment(const base::JsonObject& account) {
             {{"AWS_ACCESS_KEY_ID", key_id}, {"AWS_SECRET_ACCESS_KEY", base::text_at(keys, key_id)}});
     }
     return variables;
+}
+
+bool WorkerAccess::revoke_if_disabled(bool is_enabled, bool has_processes) {
+    const bool was_disabled = std::exchange(was_disabled_, !is_enabled);
+    const bool is_due = is_enabled ? was_disabled : !has_processes;
+    if (!is_due) return false;
+
+    cached_.erase(Listener::automatic);
+    local::Secrets secrets(cluster_.data_dir.path(), cluster_.clock);
+    if (std::error_code ignored; !exists(secrets.folder() / (principal_ + ".pem"), ignored)) return true;
+
+    const auto revoked = secrets.revoke_and_delete_node(principal_);
+    if (!revoked && !has_warned_)
+        base::log::warn("security", "The certificate of {} is not revoked: {}", principal_,
+                        revoked.error().detail);
+    has_warned_ = !revoked;
+    return true;
 }
 
 base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {

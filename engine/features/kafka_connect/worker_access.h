@@ -28,6 +28,11 @@ public:
     base::Result<KafkaAccess> access_for(Listener listener);
     void clear() { cached_.clear(); }
 
+    /// Revokes the certificate of a disabled feature once its processes have ended, or when it is enabled
+    /// again. Returns true then, so that the caller revokes its other logins. Call it before each plan.
+    bool revoke_if_disabled(bool is_enabled, bool has_processes);
+    const std::string& principal() const { return principal_; }
+
 private:
     struct Cached {
         KafkaAccess access;
@@ -37,6 +42,8 @@ private:
     const local::ClusterContext& cluster_;
     const std::string principal_;
     std::map<Listener, Cached> cached_;
+    bool was_disabled_ = false;
+    bool has_warned_ = false; ///< Of a failed revocation, which is retried.
 };
 
 } // namespace kafka_connect

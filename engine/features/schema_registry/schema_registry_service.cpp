@@ -11,7 +11,7 @@ namespace schema_registry {
 namespace {
 
 const std::string registry_topic(api::schemas_topic);
-const std::string registry_worker_user = "__riparium_connect";
+const std::string helper_user_prefix = "__riparium_";
 
 bool accepts_only_certificates(const api::ListenerPlan& plan) {
     return plan.tls && !plan.allows_unauthenticated() && !plan.scram && !plan.sasl_plaintext;
@@ -98,16 +98,9 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     for (const local::PublishedListener& listener : cluster_.options.published)
         access_.published_hosts.push_back(listener.advertised.host);
     if (plan_.plaintext) return {};
-    if (registry_needs_password(plan_)) {
-        if (worker_password_.empty()) worker_password_ = net::secure_nonce();
-        constexpr auto mechanism = security::ScramMechanism::sha512;
-        // The password is random, so more iterations would add no protection.
-        const security::ScramCredentials worker{
-            {mechanism, security::scram_credential(mechanism, worker_password_, net::secure_random(16), 1)}};
-        access_.users = [&state = cluster_.state, worker](const std::string& user) {
-            return user == registry_worker_user ? worker : state.scram_credentials(user);
-        };
-    }
+    if (registry_needs_password(plan_))
+        access_.users = std::bind_front(&SchemaRegistryService::credentials_of, this);
+
     // The registry gets its certificate as a node does, so it is renewed and reloaded with theirs.
     node::Config identity;
     identity.name = "schema-registry";
@@ -129,8 +122,30 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     return configured;
 }
 
-std::string SchemaRegistryService::worker_user_info() const {
-    return registry_worker_user + ':' + worker_password_;
+std::string SchemaRegistryService::helper_user_info(const std::string& helper) {
+    const std::string user = helper_user_prefix + helper;
+    const std::lock_guard lock(helpers_mutex_);
+    HelperLogin& login = helpers_[user];
+
+    if (login.password.empty()) {
+        constexpr auto mechanism = security::ScramMechanism::sha512;
+        login.password = net::secure_nonce();
+        // The password is random, so more iterations would add no protection.
+        login.credentials = {
+            {mechanism, security::scram_credential(mechanism, login.password, net::secure_random(16), 1)}};
+    }
+    return user + ':' + login.password;
+}
+
+void SchemaRegistryService::revoke_helper(const std::string& helper) {
+    const std::lock_guard lock(helpers_mutex_);
+    helpers_.erase(helper_user_prefix + helper);
+}
+
+security::ScramCredentials SchemaRegistryService::credentials_of(const std::string& user) {
+    if (const std::lock_guard lock(helpers_mutex_); helpers_.contains(user))
+        return helpers_.at(user).credentials;
+    return cluster_.state.scram_credentials(user);
 }
 
 void SchemaRegistryService::open_listeners() {

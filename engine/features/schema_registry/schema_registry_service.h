@@ -7,6 +7,8 @@
 #include "session/local/services/local_admin_service.h"
 #include "session/local/services/security_service.h"
 
+#include <mutex>
+
 namespace schema_registry {
 
 class SchemaRegistryService final : public local::ClusterService {
@@ -23,8 +25,9 @@ public:
     void update_row() override;
     void on_brokers_changed() override;
 
-    /// The NAME:PASSWORD of the default Kafka Connect workers, while the registry requires a password.
-    std::string worker_user_info() const;
+    /// The NAME:PASSWORD of a helper, such as "sql-server". It stays the same until revoke_helper().
+    std::string helper_user_info(const std::string& helper);
+    void revoke_helper(const std::string& helper);
 
 private:
     struct Listener {
@@ -32,6 +35,13 @@ private:
         std::string url;
     };
 
+    struct HelperLogin {
+        std::string password;
+        security::ScramCredentials credentials;
+    };
+
+    /// Any thread.
+    security::ScramCredentials credentials_of(const std::string& user);
     base::Result<> enable(bool enabled);
     LogConnection log_connection() const;
     base::Result<> configure_access(const std::string& host);
@@ -52,7 +62,8 @@ private:
     AccessConfig access_;
     std::vector<Listener> listeners_; ///< The first has the registry's main URL.
     std::string listener_problem_;
-    std::string worker_password_;
+    std::mutex helpers_mutex_;
+    std::map<std::string, HelperLogin> helpers_; ///< By user name. The server's thread reads it.
     int localhost_attempts_ = 0;
     std::pair<base::TopicId, std::int64_t> seen_log_end_;
     std::unique_ptr<Server> server_;

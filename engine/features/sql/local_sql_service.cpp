@@ -9,7 +9,7 @@
 namespace sql {
 
 LocalSqlService::LocalSqlService(local::ClusterContext& cluster,
-                                 const schema_registry::SchemaRegistryService& registry,
+                                 schema_registry::SchemaRegistryService& registry,
                                  DeclaredSqlService& declared)
     : cluster_(cluster), registry_(registry), declared_(declared),
       client_(
@@ -96,7 +96,8 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
     if (!registry.url.empty() && config.properties.emplace("ksql.schema.registry.url", registry.url).second) {
         config.add_tls("ksql.schema.registry.", access.trusted_pem, certificates, key);
         if (registry.basic_auth)
-            config.add_secret("ksql.schema.registry.basic.auth.user.info", registry_.worker_user_info());
+            config.add_secret("ksql.schema.registry.basic.auth.user.info",
+                              registry_.helper_user_info(access_.principal()));
     }
     return config;
 }
@@ -137,6 +138,10 @@ base::Result<PoolPlan> LocalSqlService::make_plan() {
 }
 
 void LocalSqlService::submit_plan() {
+    const bool has_processes = !servers_.status().servers.empty();
+    if (active_ && access_.revoke_if_disabled(wants_servers(), has_processes))
+        registry_.revoke_helper(access_.principal());
+
     servers_.update(make_plan());
     publish();
 }

@@ -12,7 +12,7 @@ namespace sql {
 
 class LocalSqlService final : public local::ClusterService {
 public:
-    LocalSqlService(local::ClusterContext& cluster, const schema_registry::SchemaRegistryService& registry,
+    LocalSqlService(local::ClusterContext& cluster, schema_registry::SchemaRegistryService& registry,
                     DeclaredSqlService& declared);
 
     void register_commands(router::CommandRouter& router) override;
@@ -32,7 +32,7 @@ private:
     void publish();
 
     local::ClusterContext& cluster_;
-    const schema_registry::SchemaRegistryService& registry_;
+    schema_registry::SchemaRegistryService& registry_;
     DeclaredSqlService& declared_;
     const ServerConfig user_config_ = user_config(base::current_environment());
     std::optional<std::int32_t> choice_for_next_start_;

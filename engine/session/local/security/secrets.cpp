@@ -300,9 +300,11 @@ base::Result<> Secrets::revoke_and_delete_node(const std::string& name) {
     auto serials = revoked();
     if (!info || !serials) return info ? serials.error() : info.error();
     serials->push_back(info->serial);
+    if (const auto written = write_revocations(*serials); !written) return written;
+
     std::error_code error;
     for (const char* end : {".pem", ".key"}) fs::remove(folder_ / (name + end), error);
-    return write_revocations(*serials);
+    return {};
 }
 
 void Secrets::discard(const std::string& serial) {
