@@ -85,6 +85,13 @@ class Access(ContainerCase):
         with Server(self.write()) as server:
             self.assertEqual(warnings(server), ['settings_lost'])
 
+    def test_a_removed_section_of_users_or_acls_is_reported(self):
+        with Server(self.write('acls: []')):
+            pass
+
+        with Server(self.write()) as server:
+            until(lambda: 'no longer has the section acls' in server.stderr(), 'the warning')
+
     def test_a_start_that_fails_still_warns_of_wider_access(self):
         with self.container(self.write('network_rules: [127.0.0.1]')):
             pass

@@ -51,6 +51,16 @@ bool same_layout(ClusterLayout document, std::optional<ClusterLayout> known) {
     return document == *known;
 }
 
+/// A start lists undeclared users and ACLs only for the sections that the file still has.
+void warn_of_removed_sections(const std::set<std::string>& previous_keys, const std::set<std::string>& keys) {
+    for (const char* section : {"users", "acls"})
+        if (previous_keys.contains(section) && !keys.contains(section))
+            base::log::warn("cluster",
+                            "The cluster file no longer has the section {0}, but its entries stay in effect. "
+                            "To list them with their removal commands, add '{0}: []' and restart.",
+                            section);
+}
+
 void log_kept_settings(const ClusterLayout& document, const ClusterLayout& layout) {
     std::set<std::string> kept = differing_keys(document, layout);
     kept.erase("addresses");
@@ -148,6 +158,7 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         memory.addresses = addresses_of(*list);
         inputs.previous_layout = list->layout;
         inputs.previous_document = list->document;
+        warn_of_removed_sections(list->document_keys, configured_keys_);
         for (const std::string& key : configured_keys_)
             if (!list->document_keys.empty() && !list->document_keys.contains(key))
                 inputs.added_keys.insert(key);
