@@ -13,7 +13,7 @@ namespace ctl {
 
 namespace {
 
-boost::system::result<BrokerAccess, int> external_access(const Invocation& call, const api::Context& selected,
+base::Result<BrokerAccess, int> external_access(const Invocation& call, const api::Context& selected,
                                                          const Impacts& impacts) {
     if (const auto allowed = check_impacts(call, selected, impacts); !allowed)
         return report_failure(allowed.error().detail);
@@ -46,7 +46,7 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
     return options;
 }
 
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts) {
+base::Result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts) {
     if (const auto selection = select_cluster(call); selection && selection->context)
         return external_access(call, *selection->context, impacts);
     const BlockingSession cluster(call, BlockingSession::Rows::with);
@@ -59,7 +59,7 @@ boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call
     return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt, row.cluster_id, row.data_dir};
 }
 
-boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
+base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
                                                                                   const Impacts& impacts) {
     const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();

@@ -23,8 +23,8 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 
 /// These check that the selected cluster responds, and that its context allows `impacts`, which is empty for
 /// reading. On failure, they print the error and return the exit code.
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts);
-boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
+base::Result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts);
+base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
                                                                                   const Impacts& impacts);
 
 } // namespace ctl

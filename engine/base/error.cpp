@@ -1,6 +1,7 @@
 #include "base/error.h"
 
 #include <algorithm>
+#include <stdexcept>
 
 namespace base {
 namespace {
@@ -48,6 +49,10 @@ std::string Error::with_name() const {
 
 Error cancelled_error() {
     return {ErrorCategory::aborted, "The request was cancelled."};
+}
+
+void throw_error(const Error& error) {
+    throw std::runtime_error(error.detail);
 }
 
 } // namespace base

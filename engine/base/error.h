@@ -55,4 +55,7 @@ struct Error {
 /// The result of work that a stop token has ended.
 Error cancelled_error();
 
+/// Throws std::runtime_error with the error's detail.
+[[noreturn]] void throw_error(const Error& error);
+
 } // namespace base

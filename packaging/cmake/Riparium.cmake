@@ -68,7 +68,7 @@ function(riparium_precompile name)
     add_library(riparium_${name}_headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/nothing.cpp")
     target_link_libraries(riparium_${name}_headers PRIVATE fmt::fmt Boost::headers ${ARG_LINKS})
     target_precompile_headers(riparium_${name}_headers PRIVATE <algorithm> <charconv> <chrono> <deque> <filesystem> <functional> <map>
-                              <memory> <mutex> <optional> <ranges> <set> <span> <unordered_map> <variant> <boost/system/result.hpp>
+                              <memory> <mutex> <optional> <ranges> <set> <span> <unordered_map> <variant>
                               <fmt/format.h> ${ARG_HEADERS})
 endfunction()
 

@@ -26,7 +26,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-using MaybeSecrets = boost::system::result<local::Secrets, int>;
+using MaybeSecrets = base::Result<local::Secrets, int>;
 
 /// Returns the selected cluster's secrets, or the exit code after printing the error.
 MaybeSecrets secrets_of(const Invocation& call) {

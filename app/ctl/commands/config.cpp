@@ -35,7 +35,7 @@ struct ConfigTarget {
     std::vector<std::string> rest;
 };
 
-boost::system::result<ConfigTarget, int> parse_config_target(const Invocation& call) {
+base::Result<ConfigTarget, int> parse_config_target(const Invocation& call) {
     ConfigTarget found;
     found.rest = call.arguments;
     const auto next = [&found] {

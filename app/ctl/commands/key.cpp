@@ -20,7 +20,7 @@ namespace ctl {
 
 namespace {
 
-using MaybeAtRest = boost::system::result<local::AtRest, int>;
+using MaybeAtRest = base::Result<local::AtRest, int>;
 using crypto::Keyring;
 
 /// Returns the cluster's encryption state, or the exit code after printing the error.

@@ -117,7 +117,7 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
 }
 
 /// Returns the arguments, or the exit code after printing the error.
-boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
+base::Result<Arguments, int> parse_serve(const Invocation& call) {
     Arguments arguments;
     const auto preset = call.value("--preset");
     const std::string file = call.arguments.empty() ? "" : call.arguments[0];

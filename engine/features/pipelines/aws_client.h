@@ -21,7 +21,7 @@ struct AwsError {
     std::string message;
 };
 template <class T = void>
-using AwsResult = boost::system::result<T, AwsError>;
+using AwsResult = base::Result<T, AwsError>;
 
 /// Points a request whose `url` is only a path and a query at the emulator, and signs it with the key "test",
 /// which every emulator accepts. `payload_hash` is the body's SHA-256, or a value such as UNSIGNED-PAYLOAD.

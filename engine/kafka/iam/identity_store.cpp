@@ -112,7 +112,7 @@ std::optional<IdentityStore::AuthError> IdentityStore::check_session(const std::
     return std::nullopt;
 }
 
-boost::system::result<IdentityStore::Principal, IdentityStore::AuthError>
+base::Result<IdentityStore::Principal, IdentityStore::AuthError>
 IdentityStore::find_principal(const std::string& access_key, const std::string& token,
                               base::TimestampMs now) const {
     if (const auto known = keys_.find(access_key); known != keys_.end()) {

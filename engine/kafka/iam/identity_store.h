@@ -48,7 +48,7 @@ public:
         std::optional<std::string> secret; ///< nullopt if accepted through `any_credentials`.
         std::optional<base::TimestampMs> until;
     };
-    boost::system::result<Principal, AuthError>
+    base::Result<Principal, AuthError>
     find_principal(const std::string& access_key, const std::string& token, base::TimestampMs now) const;
 
     /// Issues temporary credentials for a user or role session. Nothing is stored: the token carries the

@@ -225,7 +225,7 @@ int line_at(std::string_view text, std::size_t offset) {
     return 1 + static_cast<int>(std::ranges::count(text.substr(0, offset), '\n'));
 }
 
-boost::system::result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
+base::Result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
     boost::json::parser parser; // It limits the depth to 32.
     boost::json::error_code failed;
     const std::size_t read = parser.write(text, failed);
@@ -236,7 +236,7 @@ boost::system::result<DocumentNode, SyntaxError> parse_json_tree(std::string_vie
 
 } // namespace
 
-boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
+base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
                                                                  const YamlOptions& options) {
     // yaml-cpp copies the prefix of a %TAG directive into every node that uses it. It also reads UTF-16 and
     // UTF-32, which have zero bytes and could hide the directive.
@@ -282,7 +282,7 @@ DocumentFormat format_of_text(std::string_view text) {
                                                                          : DocumentFormat::yaml;
 }
 
-boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view text) {
+base::Result<DocumentNode, SyntaxError> parse_tree(std::string_view text) {
     if (text.size() > max_document_bytes) return SyntaxError{1, "the cluster file is larger than 4 MiB."};
     if (has_too_many_values(text, {}))
         return SyntaxError{1, "the cluster file has too many values. Divide it into several files."};

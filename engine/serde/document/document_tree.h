@@ -2,7 +2,7 @@
 // JSON or YAML text as a tree that knows its line numbers. It is safe for
 // text from strangers. Pure; any thread.
 
-#include <boost/system/result.hpp>
+#include "base/result.h"
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,13 +40,13 @@ struct YamlOptions {
     /// If set, `!Tag value` becomes a map whose only key is key_of_tag("Tag"). Otherwise tags are errors.
     std::string (*key_of_tag)(const std::string& tag) = nullptr;
 };
-boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
+base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
                                                                  const YamlOptions& options);
 
 /// Text that starts with "{" is JSON, and any other is YAML.
 DocumentFormat format_of_text(std::string_view text);
 /// Expands YAML's aliases and merge keys. Limits the size, the depth and the result of that expansion.
-boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view text);
+base::Result<DocumentNode, SyntaxError> parse_tree(std::string_view text);
 /// REQUIRES: `root` is a map.
 std::string print_tree(const DocumentNode& root, DocumentFormat format);
 

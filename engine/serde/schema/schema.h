@@ -6,7 +6,7 @@
 #include "base/rng.h"
 #include "serde/schema/definition.h"
 
-#include <boost/system/result.hpp>
+#include "base/result.h"
 #include <memory>
 #include <span>
 
@@ -22,7 +22,7 @@ inline constexpr std::size_t max_dependencies = 1000;
 inline constexpr std::size_t max_dependency_bytes = 8 << 20;
 
 template <class T>
-using SchemaResult = boost::system::result<T, SchemaError>;
+using SchemaResult = base::Result<T, SchemaError>;
 [[noreturn]] void throw_exception_from_error(const SchemaError& error, const boost::source_location&);
 
 /// Returns a message such as "line 3, column 7: $.price: expected a number".

@@ -88,7 +88,7 @@ std::optional<std::int32_t> schema_version_option(const Invocation& call) {
 }
 
 /// Reads the file, the type and the references. The error is the exit code.
-boost::system::result<serde::SchemaDefinition, int> schema_definition_of(const Invocation& call) {
+base::Result<serde::SchemaDefinition, int> schema_definition_of(const Invocation& call) {
     const std::string& path = call.arguments[1];
     const auto type = call.has("--type") ? serde::parse_name<serde::SchemaType>(*call.value("--type"))
                                          : schema_registry::schema_type_of_file(path);

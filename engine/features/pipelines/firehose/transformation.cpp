@@ -18,7 +18,7 @@ std::string transformation_record_id(const FirehoseRecord& record) {
 }
 
 /// `returned` has the function's results for one record ID.
-boost::system::result<ProcessedRecord, DeliveryProblem>
+base::Result<ProcessedRecord, DeliveryProblem>
 read_record_result(const std::vector<const base::JsonObject*>& returned) {
     if (returned.empty())
         return DeliveryProblem{"Lambda.MissingRecordId", "One or more record IDs were not returned.",
@@ -82,7 +82,7 @@ ProcessedRecord failed_record(const FirehoseRecord& record, const DeliveryProble
     return {ProcessedRecord::Result::failed, base::json_text(std::move(line)) + '\n'};
 }
 
-boost::system::result<TransformationResult, DeliveryProblem>
+base::Result<TransformationResult, DeliveryProblem>
 read_transformation_response(std::string_view response, std::span<const FirehoseRecord> records,
                              const FailedAttempt& attempt) {
     const auto document = base::parse_object(response);

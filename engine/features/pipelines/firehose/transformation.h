@@ -4,7 +4,7 @@
 
 #include "features/pipelines/firehose/record.h"
 
-#include <boost/system/result.hpp>
+#include "base/result.h"
 #include <span>
 #include <vector>
 
@@ -36,7 +36,7 @@ struct TransformationResult {
 };
 
 /// Fails if the response as a whole is unusable. A record with a missing or invalid result fails by itself.
-boost::system::result<TransformationResult, DeliveryProblem>
+base::Result<TransformationResult, DeliveryProblem>
 read_transformation_response(std::string_view response, std::span<const FirehoseRecord> records,
                              const FailedAttempt& attempt);
 
