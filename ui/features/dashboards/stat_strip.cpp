@@ -11,9 +11,9 @@
 namespace ui {
 namespace {
 
-constexpr qreal side = 16;
+constexpr qreal strip_padding = 16;
 constexpr qreal top = 10;
-constexpr qreal gap = 5;
+constexpr qreal unit_gap = 5;
 
 QColor toneColor(style::Tone tone) {
     const style::Colors& c = style::colors();
@@ -67,12 +67,12 @@ void StatStrip::set(int index, const QString& number, const QString& rest, style
 qreal StatStrip::widthOf(const Stat& item) const {
     const QFont caption = style::font(style::Text::caption);
     qreal width = style::tabularWidth(style::font(style::Text::headline), item.number);
-    if (!item.rest.isEmpty()) width += gap + style::tabularWidth(caption, item.rest);
+    if (!item.rest.isEmpty()) width += unit_gap + style::tabularWidth(caption, item.rest);
     return std::max(width, style::tabularWidth(caption, item.caption));
 }
 
 QSize StatStrip::sizeHint() const {
-    qreal width = 2 * side;
+    qreal width = 2 * strip_padding;
     for (const Stat& item : stats_) width += widthOf(item) + 16;
     const QFontMetricsF caption(style::font(style::Text::caption));
     const QFontMetricsF number(style::font(style::Text::headline));
@@ -96,10 +96,10 @@ void StatStrip::paintEvent(QPaintEvent* event) {
     const qreal space =
         stats_.size() < 2
             ? 0
-            : std::clamp((width() - 2 * side - used) / static_cast<qreal>(stats_.size() - 1), 8.0, 56.0);
+            : std::clamp((width() - 2 * strip_padding - used) / static_cast<qreal>(stats_.size() - 1), 8.0, 56.0);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    qreal x = side;
+    qreal x = strip_padding;
     for (Stat& item : stats_) {
         const qreal w = widthOf(item);
         // Omit a statistic that does not fit rather than clip it.
@@ -115,7 +115,7 @@ void StatStrip::paintEvent(QPaintEvent* event) {
         painter.setPen(toneColor(item.tone));
         style::drawTabular(painter, line, Qt::AlignLeft, item.number);
         if (!item.rest.isEmpty()) {
-            const qreal left = x + style::tabularWidth(numberFont, item.number) + gap;
+            const qreal left = x + style::tabularWidth(numberFont, item.number) + unit_gap;
             painter.setFont(captionFont);
             painter.setPen(c.textMuted);
             // Align with the baseline of the large number.

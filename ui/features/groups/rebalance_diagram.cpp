@@ -13,15 +13,15 @@
 namespace ui {
 namespace {
 
-constexpr qreal gap = 5, stage_padding = 9, chip_height = 20, chip_side = 8;
+constexpr qreal chip_spacing = 5, stage_padding = 9, chip_height = 20, chip_side = 8;
 constexpr qreal name_column_fraction = 0.34; // Fraction of the width for member names.
 constexpr int single_line_alignment = int(Qt::AlignLeft | Qt::AlignVCenter);
 constexpr std::size_t min_range_length = 3; // This many consecutive partitions become one chip: "4–11".
 
 struct Columns {
     explicit Columns(qreal width)
-        : names(0, 0, width * name_column_fraction - 2 * gap, 0),
-          before(width * name_column_fraction, 0, width * (1 - name_column_fraction) / 2 - 2 * gap, 0),
+        : names(0, 0, width * name_column_fraction - 2 * chip_spacing, 0),
+          before(width * name_column_fraction, 0, width * (1 - name_column_fraction) / 2 - 2 * chip_spacing, 0),
           after(width * (1 + name_column_fraction) / 2, 0, width * (1 - name_column_fraction) / 2, 0) {}
     QRectF names, before, after;
 };
@@ -75,7 +75,7 @@ qreal RebalanceDiagram::addPartitions(DiagramLayout& picture, const QRectF& colu
         const qreal width = metrics.horizontalAdvance(name) + 1;
         picture.words.push_back(
             {{x, top, width, chip_height}, name, caption, c.textMuted, single_line_alignment});
-        x += width + gap;
+        x += width + chip_spacing;
         std::vector<std::int32_t> sorted = indexes;
         std::ranges::sort(sorted);
         for (std::size_t i = 0; i < sorted.size();) {
@@ -93,15 +93,15 @@ qreal RebalanceDiagram::addPartitions(DiagramLayout& picture, const QRectF& colu
             const qreal chip = std::max<qreal>(26, metrics.horizontalAdvance(text) + 2 * chip_side);
             if (x + chip > column.right() && x > column.left()) {
                 x = column.left();
-                top += chip_height + gap;
+                top += chip_height + chip_spacing;
             }
             picture.chips.push_back({{x, top, chip, chip_height}, text, change});
-            x += chip + gap;
+            x += chip + chip_spacing;
             i = end;
         }
-        top += chip_height + gap;
+        top += chip_height + chip_spacing;
     }
-    return shown.empty() ? top + chip_height : top - gap;
+    return shown.empty() ? top + chip_height : top - chip_spacing;
 }
 
 qreal RebalanceDiagram::addMember(DiagramLayout& picture, const api::RebalanceParticipant& part, qreal top,

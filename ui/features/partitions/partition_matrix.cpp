@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 constexpr int block_gap = 14;
-constexpr int margin = 4;
+constexpr int matrix_margin = 4;
 } // namespace
 
 PartitionMatrix::PartitionMatrix(QWidget* parent) : QAbstractScrollArea(parent) {
@@ -97,9 +97,9 @@ void PartitionMatrix::arrange() {
     const int count = static_cast<int>(blocks_.size());
     int lines = 0;
     if (count > 0) {
-        const int room = viewport()->width() - 2 * margin - (count - 1) * block_gap;
+        const int room = viewport()->width() - 2 * matrix_margin - (count - 1) * block_gap;
         const int width = std::max(room / count, 3 * step());
-        int left = margin;
+        int left = matrix_margin;
         for (Block& block : blocks_) {
             block.left = left;
             block.perLine = std::max(1, width / step());
@@ -107,10 +107,10 @@ void PartitionMatrix::arrange() {
             const int cells = static_cast<int>(block.cells.size());
             lines = std::max(lines, (cells + block.perLine - 1) / block.perLine);
         }
-        horizontalScrollBar()->setRange(0, std::max(0, left - block_gap + margin - viewport()->width()));
+        horizontalScrollBar()->setRange(0, std::max(0, left - block_gap + matrix_margin - viewport()->width()));
         horizontalScrollBar()->setPageStep(viewport()->width());
     }
-    const int height = headHeight() + lines * step() + margin;
+    const int height = headHeight() + lines * step() + matrix_margin;
     verticalScrollBar()->setRange(0, std::max(0, height - viewport()->height()));
     verticalScrollBar()->setPageStep(viewport()->height());
     verticalScrollBar()->setSingleStep(step());
@@ -266,7 +266,7 @@ void PartitionMatrix::moveTo(const Place& place) {
     QScrollBar* bar = verticalScrollBar();
     if (where.top() < headHeight()) bar->setValue(bar->value() - (headHeight() - where.top()));
     if (where.bottom() > viewport()->height())
-        bar->setValue(bar->value() + where.bottom() - viewport()->height() + margin);
+        bar->setValue(bar->value() + where.bottom() - viewport()->height() + matrix_margin);
     setAccessibleDescription(message(place));
     QAccessibleEvent changeEvent(this, QAccessible::DescriptionChanged);
     QAccessible::updateAccessibility(&changeEvent);

@@ -14,7 +14,7 @@ namespace ui {
 namespace {
 
 constexpr int barsHeight = 22;
-constexpr int gap = 1;
+constexpr int bucket_gap = 1;
 
 } // namespace
 
@@ -96,7 +96,7 @@ void TimeStrip::paintBars(QPainter& painter) const {
     const bool spans = highlight_.first <= highlight_.second;
     const int from = xOf(highlight_.first), to = xOf(highlight_.second);
     for (int i = 0; i < count; ++i) {
-        const int left = i * width() / count, right = (i + 1) * width() / count - gap;
+        const int left = i * width() / count, right = (i + 1) * width() / count - bucket_gap;
         const std::int64_t records = times_.counts[static_cast<std::size_t>(i)];
         const double part = static_cast<double>(records) / static_cast<double>(maxCount);
         const int high = records == 0 ? 1 : std::max(2, static_cast<int>(part * barsHeight));
