@@ -6,8 +6,7 @@ target_compile_definitions(ripariumctl PRIVATE RIPARIUM_VERSION="${PROJECT_VERSI
 target_link_libraries(ripariumctl PRIVATE riparium_gateway riparium_external riparium_client riparium_workload lazy_readline)
 # Readline defines macros with common names, such as RETURN and whitespace.
 set_source_files_properties(ctl/features/sql/line_editor.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-riparium_cold(ripariumctl -Og)
-riparium_batches(ripariumctl 32 asio)
+riparium_batches(ripariumctl 60 session)
 
 set(schema_file "${CMAKE_SOURCE_DIR}/resources/cluster.schema.json")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${schema_file}")
@@ -25,6 +24,5 @@ if(RIPARIUM_UI)
     target_compile_definitions(riparium PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
     target_include_directories(riparium PRIVATE "${CMAKE_SOURCE_DIR}")
     target_link_libraries(riparium PRIVATE riparium_ui riparium_gateway riparium_external Qt6::DBus)
-    riparium_cold(riparium -Og)
-    riparium_batches(riparium 10 widgets)
+    riparium_batches(riparium 60 widgets)
 endif()

@@ -1,6 +1,5 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
 riparium_precompile(qt LINKS Qt6::Core HEADERS <QCoreApplication> <QDateTime> <QDebug> <QDir> <QMetaEnum> <QVariant>)
-riparium_cold(riparium_qt_headers -O0)
 
 execute_process(COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/isolate" true RESULT_VARIABLE cannot_isolate OUTPUT_QUIET ERROR_QUIET)
 if(cannot_isolate)

@@ -4,17 +4,17 @@ add_library(riparium_widgets INTERFACE)
 target_link_libraries(riparium_widgets INTERFACE Qt6::Core Qt6::Gui Qt6::Widgets)
 target_compile_definitions(riparium_widgets INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_URL_CAST_FROM_STRING
                            QT_NO_FOREACH QT_STRICT_ITERATORS QT_NO_NARROWING_CONVERSIONS_IN_CONNECT)
-riparium_precompile(widgets LINKS riparium_widgets riparium_api
+riparium_precompile(widgets LINKS riparium_widgets
                     HEADERS <QApplication> <QBoxLayout> <QCheckBox> <QComboBox> <QDateTime> <QDialog> <QHeaderView> <QKeyEvent> <QLabel>
                             <QLineEdit> <QMenu> <QPainter> <QPushButton> <QSettings> <QSortFilterProxyModel> <QStackedWidget>
-                            <QStyledItemDelegate> <QTableView> <QTimer> <api/rows/row_store.h> <api/session.h>)
+                            <QStyledItemDelegate> <QTableView> <QTimer>
+                    OWN_HEADERS <api/rows/row_store.h> <api/session.h>)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
 qt_add_library(riparium_ui STATIC ${sources} "${CMAKE_SOURCE_DIR}/resources/riparium.qrc")
 riparium_moc(riparium_ui)
 set_target_properties(riparium_ui PROPERTIES AUTORCC ON)
-riparium_batches(riparium_ui 24 widgets)
-riparium_cold(riparium_ui)
+riparium_batches(riparium_ui 60 widgets)
 target_include_directories(riparium_ui PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine")
 target_link_libraries(riparium_ui PUBLIC riparium_aws_types riparium_metrics riparium_capture riparium_kafka_connect_api riparium_sql_api riparium_widgets
                       PRIVATE Qt6::Charts Qt6::Svg)

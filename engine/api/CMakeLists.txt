@@ -1,2 +1,1 @@
-riparium_library(api LINKS riparium_base riparium_serde)
-riparium_cold(riparium_api)
+riparium_library(api OPTIMISE LINKS riparium_base riparium_serde)

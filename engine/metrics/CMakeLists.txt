@@ -1,2 +1,1 @@
-riparium_library(metrics LINKS riparium_api)
-riparium_cold(riparium_metrics)
+riparium_library(metrics OPTIMISE LINKS riparium_api)

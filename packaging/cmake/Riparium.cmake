@@ -11,8 +11,10 @@ if(MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_link_options(-fuse-ld=mold)
 endif()
 
-# Names and lines are enough to read where a release died; all the rest costs a third of the time to build it.
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
+# The build type Quick is for app/run and tests/run. It compiles fast, and riparium_optimise() marks the code whose speed users
+# notice (decision 0150). A backtrace has function names, but no lines.
+set(CMAKE_CXX_FLAGS_QUICK "-Og -DNDEBUG")
+
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual
                     -Wimplicit-fallthrough -Wno-missing-field-initializers)
 # Asserts name their file from the root of the sources: the same program wherever the clone lies.
@@ -61,20 +63,28 @@ find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)
 
-# riparium_precompile(NAME LINKS lib ... HEADERS <header> ...): the standard library and these, read once for all batches that name it.
+# riparium_precompile(NAME LINKS lib ... HEADERS <header> ... OWN_HEADERS <header> ...): precompiles the standard library and
+# these headers for all targets that name the set. OWN_HEADERS are the project's. They are left out without RIPARIUM_UNITY, so
+# that an edit rebuilds only the sources that include the header.
 function(riparium_precompile name)
-    cmake_parse_arguments(ARG "" "" "LINKS;HEADERS" ${ARGN})
+    cmake_parse_arguments(ARG "" "" "LINKS;HEADERS;OWN_HEADERS" ${ARGN})
+    set(target riparium_${name}_headers)
+
     file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/nothing.cpp" CONTENT "")
-    add_library(riparium_${name}_headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/nothing.cpp")
-    target_link_libraries(riparium_${name}_headers PRIVATE fmt::fmt Boost::headers ${ARG_LINKS})
-    target_precompile_headers(riparium_${name}_headers PRIVATE <algorithm> <charconv> <chrono> <deque> <filesystem> <functional> <map>
-                              <memory> <mutex> <optional> <ranges> <set> <span> <unordered_map> <variant>
-                              <fmt/format.h> ${ARG_HEADERS})
+    add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/nothing.cpp")
+    target_include_directories(${target} PRIVATE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine" "${CMAKE_BINARY_DIR}/generated")
+    target_link_libraries(${target} PRIVATE fmt::fmt Boost::headers ${ARG_LINKS})
+
+    target_precompile_headers(${target} PRIVATE <algorithm> <charconv> <chrono> <deque> <filesystem> <functional> <map> <memory> <mutex>
+                              <optional> <ranges> <set> <span> <unordered_map> <variant> <fmt/format.h> ${ARG_HEADERS})
+    if(RIPARIUM_UNITY)
+        target_precompile_headers(${target} PRIVATE <base/bytes.h> <base/clock.h> <base/result.h> <base/uuid.h> ${ARG_OWN_HEADERS})
+    endif()
 endfunction()
 
-# Small sources that read the same headers are compiled together, at most SIZE files of one folder at a time: from nothing
-# that takes a fifth of the time. So a name in an anonymous namespace is used once in a folder (tests/rules). The preset
-# `dev` compiles every file by itself. HEADERS: a name of riparium_precompile.
+# riparium_batches(TARGET SIZE HEADERS): compiles the target's sources in equal batches of at most SIZE files, with the precompiled
+# set HEADERS. A batch reads its headers and instantiates its templates once, but a larger one needs more memory. Any sources may
+# share a batch, so a name in an anonymous namespace is used once in a target (tests/rules). The preset `dev` makes no batches.
 function(riparium_batches target size headers)
     if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
         target_precompile_headers(${target} REUSE_FROM riparium_${headers}_headers)
@@ -82,22 +92,14 @@ function(riparium_batches target size headers)
     if(NOT RIPARIUM_UNITY)
         return()
     endif()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+
     get_target_property(sources ${target} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
-    foreach(source ${sources})
-        get_filename_component(folder "${source}" ABSOLUTE)
-        get_filename_component(folder "${folder}" DIRECTORY)
-        file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}" "${folder}")
-        # The subfolders of a library share its batches. tests/rules has the same pattern.
-        if(folder MATCHES "^(engine/features/[^/]+(/[^/]+)?|engine/(io|kafka|session|services|aws)/[^/]+|engine/[^/]+|ui/shell|app/ctl(/features/[^/]+)?)")
-            set(folder "${CMAKE_MATCH_1}")
-        endif()
-        string(MAKE_C_IDENTIFIER "${folder}" folder)
-        math(EXPR batch "(${count_${folder}} + 0) / ${size}")
-        math(EXPR count_${folder} "${count_${folder}} + 1")
-        set_source_files_properties("${source}" TARGET_DIRECTORY ${target} PROPERTIES UNITY_GROUP "${folder}_${batch}")
-    endforeach()
+    list(LENGTH sources source_count)
+    math(EXPR batch_count "(${source_count} + ${size} - 1) / ${size}")
+    # The two spare places are for sources that are added later, such as the output of moc.
+    math(EXPR batch_size "(${source_count} + 2 + ${batch_count} - 1) / ${batch_count}")
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${batch_size})
 endfunction()
 
 # riparium_moc(TARGET): its QObjects, each header read by itself.
@@ -107,15 +109,22 @@ function(riparium_moc target)
     set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
 endfunction()
 
-# The preset `release` optimises code outside the data path less, which saves a third of the build time. `dist` does not.
-function(riparium_cold target)
-    target_compile_options(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:-O1;${ARGN}>")
+# riparium_optimise(TARGET): the build type Quick optimises this target, because it runs for every record or every partition.
+function(riparium_optimise target)
+    target_compile_options(${target} PRIVATE "$<$<CONFIG:Quick>:-O1>")
 endfunction()
 
-# riparium_library(NAME [ASIO] LINKS lib ...): static library riparium_NAME of every .cpp in the current folder,
-# included as "NAME/header.h". ASIO: its sources read Asio. GENERATED: more sources, in the build folder.
+# riparium_library(NAME [OPTIMISE] [HEADERS set] [BATCH files] LINKS lib ...): the static library riparium_NAME of every .cpp below
+# the current folder. See riparium_optimise and riparium_batches for the options. GENERATED: more sources, in the build folder.
 function(riparium_library name)
-    cmake_parse_arguments(ARG "ASIO" "" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "OPTIMISE" "HEADERS;BATCH" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
+    if(NOT ARG_HEADERS)
+        set(ARG_HEADERS standard)
+    endif()
+    if(NOT ARG_BATCH)
+        set(ARG_BATCH 60)
+    endif()
+
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/api/CMakeLists.txt") # A feature's interface is a library of its own.
         add_subdirectory(api)
@@ -130,10 +139,9 @@ function(riparium_library name)
         return()
     endif()
     add_library(riparium_${name} STATIC ${sources} ${ARG_GENERATED})
-    if(ARG_ASIO)
-        riparium_batches(riparium_${name} 24 asio)
-    else()
-        riparium_batches(riparium_${name} 24 standard)
+    riparium_batches(riparium_${name} ${ARG_BATCH} ${ARG_HEADERS})
+    if(ARG_OPTIMISE)
+        riparium_optimise(riparium_${name})
     endif()
     target_include_directories(riparium_${name} PUBLIC "${CMAKE_SOURCE_DIR}/engine")
     target_link_libraries(riparium_${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
@@ -168,11 +176,9 @@ function(riparium_tests)
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
     riparium_moc(${program})
     if(ARG_WINDOWS)
-        riparium_batches(${program} 20 widgets)
-        riparium_cold(${program} -Og) # the window's precompiled headers do not fit -O0
+        riparium_batches(${program} 36 widgets)
     else()
-        riparium_batches(${program} 20 qt)
-        riparium_cold(${program} -O0)
+        riparium_batches(${program} 36 qt)
     endif()
     target_compile_definitions(${program} PRIVATE RIPARIUM_TEST_DATA="${CMAKE_SOURCE_DIR}/tests/data")
     target_include_directories(${program} PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")

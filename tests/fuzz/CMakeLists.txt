@@ -5,6 +5,7 @@ add_library(riparium_fuzz STATIC decoder_fuzz.cpp decoder_fuzz.h formats_fuzz.cp
             login_fuzz.h schema_fuzz.cpp schema_fuzz.h secrets_fuzz.cpp secrets_fuzz.h tiering_fuzz.cpp tiering_fuzz.h)
 target_include_directories(riparium_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_serde riparium_security riparium_tiering)
+riparium_batches(riparium_fuzz 36 standard)
 
 # The pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
 add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR}/engine/aws/gateway/encodings.cpp"
@@ -13,12 +14,10 @@ add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR
                                      "${CMAKE_SOURCE_DIR}/engine/aws/gateway/cloudwatch/metric_math.cpp")
 target_include_directories(riparium_aws_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_aws_fuzz PUBLIC riparium_iam riparium_msk riparium_groups PRIVATE PkgConfig::CBOR)
-riparium_cold(riparium_aws_fuzz -Og)
 
 add_library(riparium_client_fuzz STATIC client_fuzz.cpp client_fuzz.h)
 target_include_directories(riparium_client_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_client_fuzz PUBLIC riparium_client)
-riparium_cold(riparium_client_fuzz -Og)
 
 riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_client_fuzz riparium_test_support)
 

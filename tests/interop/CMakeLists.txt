@@ -60,7 +60,6 @@ endforeach()
 add_executable(protobuf_peer peers/protobuf_peer.cpp)
 target_link_libraries(protobuf_peer PRIVATE riparium_serde)
 set_target_properties(protobuf_peer PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
-riparium_cold(protobuf_peer -O0)
 
 # Replays edge-case requests and compares the responses with those recorded from Apache Kafka.
 add_library(riparium_interop STATIC response_comparison.cpp server_process.cpp server_process.h)
@@ -71,4 +70,3 @@ riparium_tests(CLUSTERS LABEL interop LINKS riparium_interop ENVIRONMENT "RIPARI
 add_executable(avro_peer peers/avro_peer.cpp)
 target_link_libraries(avro_peer PRIVATE riparium_serde)
 set_target_properties(avro_peer PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
-riparium_cold(avro_peer -O0)

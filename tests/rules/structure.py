@@ -22,10 +22,14 @@ def library_folder(path):
 
 
 def batch_folder(path):
-    """Sources with the same value are compiled together. riparium_batches in packaging/cmake has the same rule."""
-    if path.parts[:2] == ('engine', 'features') or path.parts[:3] == ('app', 'ctl', 'features'):
-        return path.parent.parts[:4]
-    return library_folder(path) or (path.parts[:2] if path.parts[:2] in (('ui', 'shell'), ('app', 'ctl')) else path.parent.parts)
+    """The folder of the target that `path` belongs to. Any sources of one target may be compiled together."""
+    if path.parts[0] == 'ui':
+        return path.parts[:1]
+    if path.parts[:2] == ('tests', 'engine'):
+        return path.parts[:3]
+    if path.parts[:2] in (('app', 'ctl'), ('tests', 'ui')):
+        return path.parts[:2]
+    return library_folder(path) or path.parent.parts
 
 
 def check_layers(sources, layers):

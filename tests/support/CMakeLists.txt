@@ -4,7 +4,6 @@ add_library(riparium_test_support STATIC bytes.h json.cpp json.h vectors.cpp vec
 target_include_directories(riparium_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
 target_compile_definitions(riparium_test_support PRIVATE RIPARIUM_TEST_DATA="${CMAKE_SOURCE_DIR}/tests/data")
 target_link_libraries(riparium_test_support PUBLIC riparium_wire PRIVATE ZLIB::ZLIB)
-riparium_cold(riparium_test_support -Og)
 
 # The main() of every test program without windows.
 add_library(riparium_test_main STATIC test_program.cpp test_program.h)

@@ -20,8 +20,7 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_storage.cpp" "${CMAKE_SOURCE_DIR}/tests/support/storage_scenes.cpp")
 target_include_directories(riparium_ui_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_ui_test_support PUBLIC riparium_ui Qt6::Test)
-riparium_batches(riparium_ui_test_support 16 widgets)
-riparium_cold(riparium_ui_test_support -Og)
+riparium_batches(riparium_ui_test_support 36 widgets)
 
 add_library(riparium_window_test_main STATIC "${CMAKE_SOURCE_DIR}/tests/support/test_program.cpp")
 target_compile_definitions(riparium_window_test_main PRIVATE RIPARIUM_TEST_WINDOWS)
@@ -53,7 +52,6 @@ target_compile_definitions(riparium_real_window PRIVATE RIPARIUM_SOURCE_DIR="${C
                            RIPARIUM_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 target_link_libraries(riparium_real_window PUBLIC riparium_ui riparium_gateway riparium_external Qt6::Test)
 riparium_batches(riparium_real_window 16 widgets)
-riparium_cold(riparium_real_window -Og)
 target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
 target_link_libraries(ui_tests PRIVATE riparium_real_window)
 add_dependencies(ui_tests ripariumctl) # It runs the scenarios and labs.
@@ -61,12 +59,10 @@ add_dependencies(ui_tests ripariumctl) # It runs the scenarios and labs.
 # The window on the reference cluster; see tests/reference/run.
 add_executable(riparium_reference EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/reference/reference.cpp")
 target_link_libraries(riparium_reference PRIVATE riparium_real_window riparium_ui_test_support)
-riparium_cold(riparium_reference -Og)
 
 # Takes the screenshots of the README and the user guide; see tests/screenshots.
 add_executable(riparium_screenshots EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/support/screenshots.cpp")
 target_link_libraries(riparium_screenshots PRIVATE riparium_real_window)
-riparium_cold(riparium_screenshots -Og)
 
 # Qt's offscreen platform cannot drag, so this test uses the X server that tests/run provides.
 set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_PLATFORM=set:xcb")

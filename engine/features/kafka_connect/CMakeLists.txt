@@ -1,2 +1,1 @@
-riparium_library(kafka_connect ASIO LINKS riparium_schema_registry riparium_components)
-riparium_cold(riparium_kafka_connect -Og)
+riparium_library(kafka_connect HEADERS session LINKS riparium_schema_registry riparium_components)

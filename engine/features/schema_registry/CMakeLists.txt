@@ -1,2 +1,1 @@
-riparium_library(schema_registry ASIO LINKS riparium_local riparium_external)
-riparium_cold(riparium_schema_registry)
+riparium_library(schema_registry HEADERS session LINKS riparium_local riparium_external)

@@ -1,2 +1,1 @@
-riparium_library(sql ASIO LINKS riparium_kafka_connect)
-riparium_cold(riparium_sql -Og)
+riparium_library(sql HEADERS session LINKS riparium_kafka_connect)

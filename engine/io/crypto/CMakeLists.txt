@@ -1,2 +1,1 @@
 riparium_library(crypto LINKS riparium_base PRIVATE_LINKS OpenSSL::Crypto)
-riparium_cold(riparium_crypto)

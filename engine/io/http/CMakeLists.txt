@@ -1,2 +1,1 @@
-riparium_library(http ASIO LINKS riparium_net PRIVATE_LINKS lazy_curl)
-riparium_cold(riparium_http)
+riparium_library(http HEADERS asio LINKS riparium_net PRIVATE_LINKS lazy_curl)

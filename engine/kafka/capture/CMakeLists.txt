@@ -1,2 +1,1 @@
 riparium_library(capture LINKS riparium_wire riparium_api)
-riparium_cold(riparium_capture)

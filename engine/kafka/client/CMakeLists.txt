@@ -1,3 +1,2 @@
-riparium_library(client ASIO LINKS riparium_net riparium_security riparium_serde)
-riparium_cold(riparium_client)
+riparium_library(client HEADERS asio LINKS riparium_net riparium_security riparium_serde)
 target_compile_definitions(riparium_client PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")

@@ -1,2 +1,1 @@
-riparium_library(controller ASIO LINKS riparium_node)
-riparium_cold(riparium_controller)
+riparium_library(controller HEADERS session LINKS riparium_node)

@@ -1,2 +1,1 @@
-riparium_library(metadata LINKS riparium_records)
-riparium_cold(riparium_metadata)
+riparium_library(metadata OPTIMISE LINKS riparium_records)

@@ -1,2 +1,2 @@
-riparium_library(records LINKS riparium_wire
+riparium_library(records OPTIMISE LINKS riparium_wire
                  PRIVATE_LINKS ZLIB::ZLIB PkgConfig::LZ4 PkgConfig::ZSTD Snappy::snappy)

@@ -1,1 +1,1 @@
-riparium_library(replica LINKS riparium_records)
+riparium_library(replica OPTIMISE LINKS riparium_records)

@@ -1,2 +1,1 @@
 riparium_library(security LINKS riparium_crypto riparium_records PRIVATE_LINKS OpenSSL::Crypto)
-riparium_cold(riparium_security)

@@ -1,2 +1,1 @@
 riparium_library(shares LINKS riparium_records)
-riparium_cold(riparium_shares)

@@ -1,2 +1,1 @@
 riparium_library(transactions LINKS riparium_records)
-riparium_cold(riparium_transactions)

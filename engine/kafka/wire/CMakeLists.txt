@@ -5,5 +5,5 @@ set(generated "${CMAKE_BINARY_DIR}/generated/kafka/wire")
 execute_process(COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/generate.py" "${generated}" COMMAND_ERROR_IS_FATAL ANY)
 list(TRANSFORM schemas REPLACE "(.+)\\.schema" "${generated}/\\1.cpp" OUTPUT_VARIABLE messages)
 
-riparium_library(wire GENERATED ${messages} "${generated}/message_types.cpp" LINKS riparium_base)
+riparium_library(wire OPTIMISE GENERATED ${messages} "${generated}/message_types.cpp" LINKS riparium_base)
 target_include_directories(riparium_wire PUBLIC "${CMAKE_BINARY_DIR}/generated")

@@ -1,2 +1,1 @@
-riparium_library(aws_sdk ASIO LINKS riparium_iam riparium_http riparium_api PRIVATE_LINKS PkgConfig::PUGIXML)
-riparium_cold(riparium_aws_sdk -Og)
+riparium_library(aws_sdk HEADERS asio LINKS riparium_iam riparium_http riparium_api PRIVATE_LINKS PkgConfig::PUGIXML)

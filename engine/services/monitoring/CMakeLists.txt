@@ -1,2 +1,1 @@
-riparium_library(monitoring LINKS riparium_metrics riparium_capture riparium_http riparium_storage PRIVATE_LINKS PkgConfig::SQLITE)
-riparium_cold(riparium_monitoring)
+riparium_library(monitoring HEADERS session LINKS riparium_metrics riparium_capture riparium_http riparium_storage PRIVATE_LINKS PkgConfig::SQLITE)

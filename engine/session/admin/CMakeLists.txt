@@ -1,2 +1,1 @@
-riparium_library(admin ASIO LINKS riparium_router riparium_client riparium_metadata)
-riparium_cold(riparium_admin)
+riparium_library(admin HEADERS session LINKS riparium_router riparium_client riparium_metadata)

@@ -1,2 +1,1 @@
-riparium_library(external ASIO LINKS riparium_admin riparium_contexts riparium_monitoring riparium_workload)
-riparium_cold(riparium_external)
+riparium_library(external HEADERS session LINKS riparium_admin riparium_contexts riparium_monitoring riparium_workload)

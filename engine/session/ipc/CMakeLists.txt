@@ -1,2 +1,1 @@
-riparium_library(ipc ASIO LINKS riparium_api riparium_serde riparium_net)
-riparium_cold(riparium_ipc -Og)
+riparium_library(ipc HEADERS session LINKS riparium_api riparium_serde riparium_net)

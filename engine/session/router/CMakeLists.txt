@@ -1,2 +1,1 @@
-riparium_library(router LINKS riparium_api riparium_net)
-riparium_cold(riparium_router)
+riparium_library(router HEADERS session LINKS riparium_api riparium_net)

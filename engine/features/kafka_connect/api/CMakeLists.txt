@@ -1,2 +1,1 @@
 riparium_library(kafka_connect_api LINKS riparium_api)
-riparium_cold(riparium_kafka_connect_api)

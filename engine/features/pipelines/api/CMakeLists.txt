@@ -1,2 +1,1 @@
 riparium_library(pipelines_api LINKS riparium_base)
-riparium_cold(riparium_pipelines_api)

@@ -1,2 +1,1 @@
 riparium_library(sql_api LINKS riparium_api)
-riparium_cold(riparium_sql_api)
