@@ -12,33 +12,44 @@ namespace gateway {
 enum class Effect { reads = 1, writes };
 
 struct Operation {
-    using Handler = std::function<JsonObject(Call&)>;
-
     /// The handler's request type, from aws/types, names the operation. The handler returns the request's
     /// Response or nothing. It returns JSON for a page, a deferred response, or a struct of the store.
     template <class Request, class Output>
     Operation(Effect on_state, Permission needed, Output (*handler)(Call&, const Request&))
         : name(Request::operation.name), effect(on_state), permission(std::move(needed)),
-          run([handler](Call& call) -> JsonObject {
-              Request request;
-              call.read(request);
-              if constexpr (std::is_void_v<Output>) {
-                  handler(call, request);
-                  return {};
-              } else if constexpr (std::is_same_v<Output, JsonObject>) {
-                  return handler(call, request);
-              } else {
-                  return call.encode<typename Request::Response>(handler(call, request));
-              }
-          }) {}
+          handler_(reinterpret_cast<ErasedHandler>(handler)), invoke_(&invoke<Request, Output>) {}
 
+    /// Decodes the request, calls the handler and encodes its response.
+    JsonObject run(Call& call) const { return invoke_(handler_, call); }
     bool is_read_only() const { return effect == Effect::reads; }
 
     std::string_view name;
     Effect effect;
     Permission permission;
-    Handler run;
     const OperationModel* model = nullptr; ///< Never null in a service from service_by_name().
+
+private:
+    // Two pointers stand in for a std::function, which would add 20 instantiations for each operation.
+    using ErasedHandler = void (*)();
+
+    template <class Request, class Output>
+    static JsonObject invoke(ErasedHandler erased, Call& call) {
+        const auto handler = reinterpret_cast<Output (*)(Call&, const Request&)>(erased);
+        Request request;
+        call.read(request);
+
+        if constexpr (std::is_void_v<Output>) {
+            handler(call, request);
+            return {};
+        } else if constexpr (std::is_same_v<Output, JsonObject>) {
+            return handler(call, request);
+        } else {
+            return call.encode<typename Request::Response>(handler(call, request));
+        }
+    }
+
+    ErasedHandler handler_;
+    JsonObject (*invoke_)(ErasedHandler, Call&);
 };
 
 struct Service {
