@@ -22,7 +22,8 @@ struct MessageType {
 
 template <class T>
 constexpr MessageType message_type(MessageKind kind, std::string_view name) {
-    return {kind, name, &T::api, [] { return std::unique_ptr<Message>(std::make_unique<T>()); }};
+    // std::make_unique would instantiate a std::unique_ptr for each of 240 types.
+    return {kind, name, &T::api, [] { return std::unique_ptr<Message>(new T()); }};
 }
 
 /// Sorted by kind and key. generate.py writes the list.
