@@ -14,7 +14,7 @@ namespace ctl {
 namespace {
 
 base::Result<BrokerAccess, int> external_access(const Invocation& call, const api::Context& selected,
-                                                         const Impacts& impacts) {
+                                                const Impacts& impacts) {
     if (const auto allowed = check_impacts(call, selected, impacts); !allowed)
         return report_failure(allowed.error().detail);
     if (!impacts.empty()) announce_context(call);
@@ -60,7 +60,7 @@ base::Result<BrokerAccess, int> broker_access_of(const Invocation& call, const I
 }
 
 base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
-                                                                                  const Impacts& impacts) {
+                                                                         const Impacts& impacts) {
     const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
     auto options = client_options_of(*access);

@@ -25,6 +25,6 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 /// reading. On failure, they print the error and return the exit code.
 base::Result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts);
 base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
-                                                                                  const Impacts& impacts);
+                                                                         const Impacts& impacts);
 
 } // namespace ctl

@@ -48,8 +48,8 @@ public:
         std::optional<std::string> secret; ///< nullopt if accepted through `any_credentials`.
         std::optional<base::TimestampMs> until;
     };
-    base::Result<Principal, AuthError>
-    find_principal(const std::string& access_key, const std::string& token, base::TimestampMs now) const;
+    base::Result<Principal, AuthError> find_principal(const std::string& access_key, const std::string& token,
+                                                      base::TimestampMs now) const;
 
     /// Issues temporary credentials for a user or role session. Nothing is stored: the token carries the
     /// identity and is signed. `access_key` must be new and random. The session ends with its user or role,

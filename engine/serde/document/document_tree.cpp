@@ -236,8 +236,7 @@ base::Result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
 
 } // namespace
 
-base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
-                                                                 const YamlOptions& options) {
+base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text, const YamlOptions& options) {
     // yaml-cpp copies the prefix of a %TAG directive into every node that uses it. It also reads UTF-16 and
     // UTF-32, which have zero bytes and could hide the directive.
     if (const auto at = std::min(text.find("%TAG"), text.find('\0')); at != std::string_view::npos)

@@ -40,8 +40,7 @@ struct YamlOptions {
     /// If set, `!Tag value` becomes a map whose only key is key_of_tag("Tag"). Otherwise tags are errors.
     std::string (*key_of_tag)(const std::string& tag) = nullptr;
 };
-base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text,
-                                                                 const YamlOptions& options);
+base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text, const YamlOptions& options);
 
 /// Text that starts with "{" is JSON, and any other is YAML.
 DocumentFormat format_of_text(std::string_view text);

@@ -96,7 +96,8 @@ void StatStrip::paintEvent(QPaintEvent* event) {
     const qreal space =
         stats_.size() < 2
             ? 0
-            : std::clamp((width() - 2 * strip_padding - used) / static_cast<qreal>(stats_.size() - 1), 8.0, 56.0);
+            : std::clamp((width() - 2 * strip_padding - used) / static_cast<qreal>(stats_.size() - 1), 8.0,
+                         56.0);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     qreal x = strip_padding;

@@ -21,7 +21,8 @@ constexpr std::size_t min_range_length = 3; // This many consecutive partitions 
 struct Columns {
     explicit Columns(qreal width)
         : names(0, 0, width * name_column_fraction - 2 * chip_spacing, 0),
-          before(width * name_column_fraction, 0, width * (1 - name_column_fraction) / 2 - 2 * chip_spacing, 0),
+          before(width * name_column_fraction, 0, width * (1 - name_column_fraction) / 2 - 2 * chip_spacing,
+                 0),
           after(width * (1 + name_column_fraction) / 2, 0, width * (1 - name_column_fraction) / 2, 0) {}
     QRectF names, before, after;
 };

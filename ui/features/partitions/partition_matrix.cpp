@@ -107,7 +107,8 @@ void PartitionMatrix::arrange() {
             const int cells = static_cast<int>(block.cells.size());
             lines = std::max(lines, (cells + block.perLine - 1) / block.perLine);
         }
-        horizontalScrollBar()->setRange(0, std::max(0, left - block_gap + matrix_margin - viewport()->width()));
+        horizontalScrollBar()->setRange(0,
+                                        std::max(0, left - block_gap + matrix_margin - viewport()->width()));
         horizontalScrollBar()->setPageStep(viewport()->width());
     }
     const int height = headHeight() + lines * step() + matrix_margin;
