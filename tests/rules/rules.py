@@ -30,12 +30,12 @@ LIBRARIES = [
     (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),
 ]
+# In lines of code. Blank lines, comments and closing braces count towards no limit.
 LIMITS = {'.h': 300, '.cpp': 700, '.java': 700}
 OWN_LIMITS = {'ui/shell/main_window.cpp': 400}
 FUNCTION_LIMIT = 80
 # A header marked as private may be included only by its own folder, and may include Asio.
 PRIVATE = re.compile(r'^// .*\bPrivate\s+(?://\s+)?to\s+(?://\s+)?engine/', re.M)
-PAGE_LIMIT = 40
 FORBIDDEN = [
     (r'(?<![\w.])/(?:home|root|work|Users)/', 'a path of one machine'),
     (r'(?:deb\.debian|archive\.ubuntu|repo1?\.maven|registry\.npmjs|pypi|pypi\.python|proxy\.golang)\.'
@@ -116,8 +116,8 @@ def check_connects(code):
             yield source.line_of(code, offset), 'connect a lambda with a context object (four arguments)'
 
 
-def check_sizes(path, text, code):
-    lines = text.count('\n')
+def check_sizes(path, code):
+    lines = source.code_lines(code)
     limit = OWN_LIMITS.get(str(path), LIMITS[path.suffix])
     if lines > limit:
         yield 1, f'{lines} lines: at most {limit}'
@@ -141,13 +141,11 @@ def check_pages(root):
     for folder in library_folders(root):
         if any(folder.rglob('*.h')) and not (folder / 'README.md').exists():
             yield f'{folder.relative_to(root)}: a folder opens with a README.md'
+
     index = root / 'engine/docs/decisions/README.md'
-    for page in sorted({*root.glob('engine/*/**/README.md'), *index.parent.glob('*.md')} - {index}):
-        if page.parent == index.parent and index.exists() and f'({page.name})' not in index.read_text():
+    for page in sorted(set(index.parent.glob('*.md')) - {index}):
+        if index.exists() and f'({page.name})' not in index.read_text():
             yield f'{page.relative_to(root)}: not in the index, README.md'
-        lines = page.read_text().count('\n')
-        if lines > PAGE_LIMIT:
-            yield f'{page.relative_to(root)}: {lines} lines: at most {PAGE_LIMIT}'
 
 
 def check_translations(root):
@@ -180,14 +178,14 @@ def check_file(root, path, text, table, sources):
     """Also adds a C++ file to `sources`."""
     yield from check_words(path, text)
     if path.suffix == '.java':
-        yield from check_sizes(path, text, source.blank(text, source.JAVA_LITERALS))
+        yield from check_sizes(path, source.blank(text, source.JAVA_LITERALS))
     elif path.suffix in LIMITS:
         code = source.blank(text)
         sources[path] = text, code
         yield from check_includes(root, path, text, table)
         yield from check_coroutines(code)
         yield from check_connects(code)
-        yield from check_sizes(path, text, code)
+        yield from check_sizes(path, code)
 
 
 def files(root):

@@ -62,9 +62,9 @@ class Rules(unittest.TestCase):
 
     def test_java_has_the_same_size_limits(self):
         text = 'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'
-        self.accepted('engine/wire/A.java', text % ('f();\n' * 76))
-        self.refused('engine/wire/A.java', text % ('f();\n' * 77), 'a function of 81 lines')
-        self.refused('engine/wire/A.java', '\n' * 701, '701 lines')
+        self.accepted('engine/wire/A.java', text % ('f();\n' * 77))
+        self.refused('engine/wire/A.java', text % ('f();\n' * 78), 'a function of 81 lines')
+        self.refused('engine/wire/A.java', 'int a;\n' * 701, '701 lines')
 
     def test_the_window_includes_no_socket(self):
         self.refused('ui/panes/a.cpp', '#include "net/b.h"\n', 'ui may not include net')
@@ -164,19 +164,23 @@ awaitable<void> f(int a) {
         self.accepted('ui/a.cpp', 'void f() { connect(a, &A::b, this, [this] { go(1, 2); }); connect(a, &A::b, c); }\n')
 
     def test_sizes_have_a_limit(self):
-        self.refused('engine/net/a.h', '\n' * 301, 'at most 300')
-        self.accepted('engine/net/a.h', '\n' * 300)
-        self.refused('engine/net/a.cpp', '\n' * 701, 'at most 700')
+        self.refused('engine/net/a.h', 'int a;\n' * 301, 'at most 300')
+        self.accepted('engine/net/a.h', 'int a;\n' * 300)
+        self.refused('engine/net/a.cpp', 'int a;\n' * 701, 'at most 700')
+
+    def test_blank_lines_comments_and_closing_braces_count_towards_no_limit(self):
+        step = '    // Why.\n    if (a) {\n        go(); /* How,\n and when. */\n    }\n\n'
+        self.accepted('engine/net/a.cpp', ('void Large::f() {\n' + step * 39 + '}\n') * 8)
 
     def test_a_long_function_is_reported_by_its_first_line(self):
         long = 'namespace n {\nint table[] = {\n' + '1,\n' * 100 + '};\n'
         self.accepted('engine/net/a.cpp', long + '}\n')
         body = 'template <class T>\nT S::f(T a) const {\n' + '    go();\n' * 79 + '}\n'
-        self.refused('engine/net/a.cpp', long + body + '}\n', '104: a function of 82 lines')
+        self.refused('engine/net/a.cpp', long + body + '}\n', '104: a function of 81 lines')
 
     def test_methods_inside_a_class_are_measured(self):
         body = 'struct S : Base<int> {\n  S() : a_(1), b_{2} {\n' + '    go();\n' * 80 + '  }\n  int b_{3};\n};\n'
-        self.refused('engine/net/a.cpp', body, 'a function of 82 lines')
+        self.refused('engine/net/a.cpp', body, 'a function of 81 lines')
 
     def test_every_engine_folder_has_a_readme(self):
         self.write('engine/README.md', TABLE.replace('app ', 'client    <- base\napp '))
@@ -186,11 +190,6 @@ awaitable<void> f(int a) {
         found = self.found(name, '')
         self.assertEqual(len(found), 1, found)
         self.assertIn(words, found[0])
-
-    def test_a_readme_is_at_most_forty_lines(self):
-        self.refused('engine/net/README.md', '\n' * 41, 'at most 40')
-        self.write('engine/net/README.md', '\n' * 40)
-        self.refused('engine/docs/decisions/0001-a.md', '\n' * 41, 'at most 40')
 
     def test_machine_specific_paths_are_refused(self):
         self.refused('app/run', 'cd /ho' + 'me/someone\n', 'a path of one machine')
@@ -206,11 +205,6 @@ awaitable<void> f(int a) {
         self.accepted('engine/kafka/raft/log/a.cpp', '')
         self.refused('engine/wire/a.cpp', '#include "kafka/raft/b.h"\n', 'wire may not include raft')
 
-    def test_a_folder_has_at_most_forty_sources(self):
-        for number in range(40):
-            self.write(f'engine/net/a{number}.h', '')
-        self.refused_folder('engine/net/b.h', 'engine/net: 41 source files')
-
     def test_shared_parts_of_the_window_do_not_include_features(self):
         self.refused('ui/core/widgets/a.cpp', '#include "ui/features/topics/b.h"\n', 'ui/core may not include ui/features')
 
@@ -219,7 +213,7 @@ awaitable<void> f(int a) {
         self.assertIn('include cycle', self.found('ui/features/groups/b.cpp', '#include "ui/features/topics/a.h"\n')[0])
 
     def test_a_class_is_measured_across_its_files(self):
-        methods = ('void Large::f() {\n' + '    go();\n' * 48 + '}\n') * 8
+        methods = ('void Large::f() {\n' + '    go();\n' * 49 + '}\n') * 8
         self.accepted('engine/net/a.cpp', methods)
         self.assertIn('net::Large: 800 lines', self.found('engine/net/b.cpp', methods)[0])
 

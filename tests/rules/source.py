@@ -25,6 +25,11 @@ def line_of(text, offset):
     return text.count('\n', 0, offset) + 1
 
 
+def code_lines(code):
+    """The lines of `code`, as blank() returns it, that count towards a limit: all but empty ones and closing braces."""
+    return sum(1 for line in code.split('\n') if line.strip(' \t});,'))
+
+
 def includes(text):
     """(line, name, quoted) of each #include."""
     for number, line in enumerate(text.splitlines(), 1):
@@ -116,7 +121,7 @@ SCOPE = re.compile(r'(?:\[\[.*?\]\]\s*|inline\s+|typedef\s+|static\s+)*(?:namesp
 
 
 def functions(code):
-    """(first line, lines) of each function body that is not inside another."""
+    """(first line, lines of code) of each function body that is not inside another."""
     code = re.sub(r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M)
     scopes, head, offset = 0, 0, 0
     while found := DELIMITER.search(code, offset):
@@ -132,8 +137,8 @@ def functions(code):
             if SCOPE.match(text) and '(' not in text.split(':')[0]:
                 scopes, head = scopes + 1, offset + 1
             elif '(' in text and opens_block(code, offset) and not text.lstrip().startswith('enum'):
-                first = line_of(code, head + len(code[head:offset]) - len(code[head:offset].lstrip()))
-                yield first, line_of(code, close) - first + 1
+                start = offset - len(code[head:offset].lstrip())
+                yield line_of(code, start), code_lines(code[start:close])
                 offset, head = close, close + 1
             else:
                 offset = close
@@ -141,14 +146,14 @@ def functions(code):
 
 
 def java_methods(code):
-    """(first line, lines) of each method or initializer that is not inside another."""
+    """(first line, lines of code) of each method or initializer that is not inside another."""
     offset = 0
     while (brace := code.find('{', offset)) >= 0:
         head = code[offset:brace].rpartition(';')[2]
         offset = brace + 1
         if not re.search(r'\b(?:class|interface|enum|record)\s+\w', head):
             offset = closing(code, brace) + 1
-            yield line_of(code, brace), code.count('\n', brace, offset - 1) + 1
+            yield line_of(code, brace), code_lines(code[brace:offset])
 
 
 def closing(code, open_at):

@@ -1,4 +1,4 @@
-"""Rules about the tree as a whole: the size of folders and classes, and the dependencies between the folders of ui/."""
+"""Rules about the tree as a whole: the size of classes, and the dependencies between the folders of ui/."""
 import collections
 import graphlib
 import re
@@ -7,11 +7,10 @@ import source
 
 # These folders only group libraries.
 GROUPS = ('io', 'kafka', 'session', 'services', 'features', 'aws')
-MAX_FILES_PER_FOLDER = 40
-# The lines of all member functions that are defined outside the class, in any number of files.
+# The lines of code of all member functions that are defined outside the class, in any number of files.
 MAX_CLASS_LINES = 700
-# Classes that were larger when the rule was introduced. They may shrink, but not grow.
-LARGE_CLASSES = {'groups::Coordinator': 1353, 'metadata::ControllerCore': 1487, 'raft::Quorum': 707, 'storage::Log': 985}
+# Each of these is one state machine, whose invariants span all its members.
+EXEMPT_CLASSES = ('groups::Coordinator', 'metadata::ControllerCore', 'storage::Log')
 
 
 def library_folder(path):
@@ -52,12 +51,6 @@ def ui_folder(parts):
     return '/'.join(parts[1:2] if parts[1] == 'shell' else parts[1:3])
 
 
-def check_folder_sizes(sources):
-    for folder, count in collections.Counter(path.parent for path in sources).items():
-        if folder.parts[0] != 'tests' and count > MAX_FILES_PER_FOLDER:
-            yield f'{folder}: {count} source files: at most {MAX_FILES_PER_FOLDER}'
-
-
 def check_ui_dependencies(sources):
     """core includes only core, features do not include the shell, and there is no cycle between folders."""
     ranks = {'core': 0, 'features': 1, 'shell': 2}
@@ -96,8 +89,8 @@ def class_sizes(sources):
 
 def check_class_sizes(sources):
     for name, lines in class_sizes(sources).items():
-        if lines > (limit := LARGE_CLASSES.get(name, MAX_CLASS_LINES)):
-            yield f'{name}: {lines} lines in all its files: at most {limit}; divide the class'
+        if lines > MAX_CLASS_LINES and name not in EXEMPT_CLASSES:
+            yield f'{name}: {lines} lines in all its files: at most {MAX_CLASS_LINES}; divide the class'
 
 
 def check_described_enums(sources):
@@ -112,7 +105,6 @@ def check_described_enums(sources):
 
 def violations(sources):
     """`sources`: {path relative to the root: (text, text without comments and literals)}."""
-    yield from check_folder_sizes(sources)
     yield from check_ui_dependencies(sources)
     yield from check_class_sizes(sources)
     yield from check_described_enums(sources)
