@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace scenarios {
+namespace transcripts {
 
 /// Splits a command line into words. The first word is the command.
 inline std::vector<std::string> words(const std::string& line) {
@@ -56,4 +56,4 @@ inline std::vector<std::filesystem::path> transcripts_in(const std::filesystem::
     return list;
 }
 
-} // namespace scenarios
+} // namespace transcripts

@@ -1,7 +1,7 @@
 #include "kafka/replica/follower.h"
 #include "kafka/replica/read_replica.h"
-#include "scenarios/replica/world.h"
 #include "support/test_program.h"
+#include "transcripts/replica/world.h"
 
 using base::BrokerId;
 using base::Instant;
@@ -12,7 +12,7 @@ using replica::EpochEnd;
 using replica::Follower;
 using replica::FollowerStep;
 using replica::LeaderResponse;
-using scenarios::ListLog;
+using transcripts::ListLog;
 using Do = replica::FollowerStep::Do;
 
 namespace {

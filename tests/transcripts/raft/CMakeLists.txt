@@ -4,5 +4,5 @@ add_library(riparium_quorum_runner STATIC quorum_runner.cpp quorum_runner.h ${si
 riparium_batches(riparium_quorum_runner 36 standard)
 target_link_libraries(riparium_quorum_runner PUBLIC riparium_raft)
 target_include_directories(riparium_quorum_runner PUBLIC "${CMAKE_SOURCE_DIR}/tests")
-target_compile_definitions(riparium_quorum_runner PUBLIC RIPARIUM_SCENARIOS="${CMAKE_SOURCE_DIR}/tests/scenarios")
+target_compile_definitions(riparium_quorum_runner PUBLIC RIPARIUM_TRANSCRIPTS="${CMAKE_SOURCE_DIR}/tests/transcripts")
 riparium_tests(LABEL core LINKS riparium_quorum_runner)

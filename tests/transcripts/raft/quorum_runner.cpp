@@ -1,10 +1,10 @@
-#include "scenarios/raft/quorum_runner.h"
+#include "transcripts/raft/quorum_runner.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <sstream>
 
-namespace scenarios {
+namespace transcripts {
 
 using base::BrokerId;
 using base::LeaderEpoch;
@@ -245,4 +245,4 @@ void QuorumRunner::show() {
     }
 }
 
-} // namespace scenarios
+} // namespace transcripts

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace scenarios {
+namespace transcripts {
 
 class QuorumRunner {
 public:
@@ -41,4 +41,4 @@ private:
     std::uint64_t next_record_ = 1;
 };
 
-} // namespace scenarios
+} // namespace transcripts

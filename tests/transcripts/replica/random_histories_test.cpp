@@ -3,17 +3,17 @@
 // log.
 
 #include "base/rng.h"
-#include "scenarios/replica/world.h"
 #include "support/test_program.h"
+#include "transcripts/replica/world.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <set>
 
 using base::Offset;
-using scenarios::ListLog;
-using scenarios::Replica;
-using scenarios::World;
+using transcripts::ListLog;
+using transcripts::Replica;
+using transcripts::World;
 
 namespace {
 

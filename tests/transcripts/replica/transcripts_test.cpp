@@ -1,10 +1,10 @@
-#include "scenarios/replica/world.h"
-#include "scenarios/transcript.h"
 #include "support/test_program.h"
+#include "transcripts/replica/world.h"
+#include "transcripts/transcript.h"
 
 #include <fmt/format.h>
 
-using scenarios::World;
+using transcripts::World;
 
 namespace {
 
@@ -41,12 +41,12 @@ std::string rows(const std::vector<replica::Progress>& progress) {
 class ReplicaRunner {
 public:
     std::string execute(const std::string& line) {
-        const auto words = scenarios::words(line);
+        const auto words = transcripts::words(line);
         if (words.empty()) return "  unknown command\n";
         if (words[0] == "partition") {
             const std::int32_t min_isr = std::stoi(option(words, "min.isr").value_or("1"));
             world_ =
-                std::make_unique<World>(scenarios::numbers(words.at(1)), min_isr, std::chrono::seconds(30));
+                std::make_unique<World>(transcripts::numbers(words.at(1)), min_isr, std::chrono::seconds(30));
             return world_->picture();
         }
         bool known = true;
@@ -75,7 +75,7 @@ private:
         else if (verb == "fetch")
             world.fetch(id, std::stoll(option(words, "most").value_or("1000000")));
         else if (verb == "elect" && words.size() > 2)
-            world.elect(id, scenarios::numbers(words[2].substr(4)));
+            world.elect(id, transcripts::numbers(words[2].substr(4)));
         else if (verb == "elect")
             world.elect(id);
         else if (verb == "elect-uncleanly") {
@@ -96,7 +96,7 @@ private:
         else if (verb == "restart")
             world.restart(id);
         else if (verb == "reassign")
-            world.reassign(scenarios::numbers(words.at(1)));
+            world.reassign(transcripts::numbers(words.at(1)));
         else if (verb == "delete")
             world.delete_records(id, number(words, 2));
         else
@@ -128,18 +128,18 @@ class TranscriptsTest : public QObject {
 private slots:
     void every_transcript_matches_data() {
         QTest::addColumn<QString>("path");
-        const std::filesystem::path here = std::filesystem::path(RIPARIUM_SCENARIOS) / "replica";
-        for (const auto& path : scenarios::transcripts_in(here))
+        const std::filesystem::path here = std::filesystem::path(RIPARIUM_TRANSCRIPTS) / "replica";
+        for (const auto& path : transcripts::transcripts_in(here))
             QTest::newRow(path.stem().c_str()) << QString::fromStdString(path.string());
     }
     void every_transcript_matches() {
         QFETCH(QString, path);
         const std::filesystem::path file = path.toStdString();
-        const std::string expected = scenarios::read_text(file);
+        const std::string expected = transcripts::read_text(file);
         ReplicaRunner runner;
         const std::string actual =
-            scenarios::replay(expected, [&](const std::string& line) { return runner.execute(line); });
-        if (scenarios::rewriting())
+            transcripts::replay(expected, [&](const std::string& line) { return runner.execute(line); });
+        if (transcripts::rewriting())
             std::ofstream(file) << actual;
         else
             QCOMPARE(QString::fromStdString(actual), QString::fromStdString(expected));

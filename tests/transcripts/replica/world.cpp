@@ -1,4 +1,4 @@
-#include "scenarios/replica/world.h"
+#include "transcripts/replica/world.h"
 
 #include "base/assert.h"
 
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <sstream>
 
-namespace scenarios {
+namespace transcripts {
 
 using base::BrokerId;
 using base::LeaderEpoch;
@@ -390,4 +390,4 @@ std::vector<std::int32_t> numbers(const std::string& list) {
     return all;
 }
 
-} // namespace scenarios
+} // namespace transcripts

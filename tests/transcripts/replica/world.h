@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace scenarios {
+namespace transcripts {
 
 /// A log whose records consist of an epoch and a serial number.
 class ListLog : public replica::LogView {
@@ -119,4 +119,4 @@ private:
 /// Parses a comma-separated list such as "1,2,3".
 std::vector<std::int32_t> numbers(const std::string& list);
 
-} // namespace scenarios
+} // namespace transcripts
