@@ -1,6 +1,6 @@
 # ripariumctl runs a cluster without a window; it links no Qt.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "ctl/*.cpp" "ctl/*.h")
-add_executable(ripariumctl ${sources} crash_handler.cpp crash_handler.h cluster_copy.cpp cluster_copy.h)
+add_executable(ripariumctl ${sources} cluster_copy.cpp cluster_copy.h)
 target_include_directories(ripariumctl PRIVATE "${CMAKE_SOURCE_DIR}")
 target_compile_definitions(ripariumctl PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
 target_link_libraries(ripariumctl PRIVATE riparium_gateway riparium_external riparium_client riparium_workload lazy_readline)

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "features/schema_registry/client/schema_copy.h"
 #include "io/net/tls/secure_random.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/replication/copier.h"
 #include "services/replication/selection.h"
 #include "session/contexts/context_store.h"
@@ -98,13 +98,13 @@ base::Result<std::string> mask_secret() {
                                 file = folder / "mask-secret";
     std::error_code error;
     std::filesystem::create_directories(folder.parent_path(), error);
-    if (const auto made = storage::make_private_folder(folder); !made) return made.error();
-    const storage::DirectoryLock lock(folder);
+    if (const auto made = platform::make_private_folder(folder); !made) return made.error();
+    const platform::DirectoryLock lock(folder);
     if (!std::filesystem::exists(file, error))
-        if (const auto saved = storage::write_private_file(file, base::to_base64(net::secure_random(32)));
+        if (const auto saved = platform::write_private_file(file, base::to_base64(net::secure_random(32)));
             !saved)
             return saved.error();
-    const auto secret = storage::read_private_file(file);
+    const auto secret = platform::read_private_file(file);
     if (!secret) return secret.error();
     if (base::trimmed(*secret).empty())
         return base::Error(base::ErrorCategory::corruption, file.string() + " is empty. Delete it.");

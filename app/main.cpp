@@ -2,7 +2,7 @@
 
 #include "app/account.h"
 #include "app/contexts.h"
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keyring.h"
@@ -12,7 +12,7 @@
 #include "app/shell.h"
 #include "aws/types/riparium.h"
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialogs.h"
@@ -91,7 +91,7 @@ void setApplicationIdentity() {
 } // namespace
 
 int main(int argc, char** argv) {
-    app::install_crash_handlers("riparium");
+    platform::install_crash_handlers("riparium");
     QElapsedTimer since;
     since.start();
     const bool verbose = qEnvironmentVariableIsSet("RIPARIUM_DEBUG");
@@ -117,7 +117,7 @@ int main(int argc, char** argv) {
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account, arguments.upstream);
     app::Shell shell(std::move(sessions));
-    base::start_shutdown_watchdog();
+    platform::start_shutdown_watchdog();
     app::quitOnSignal(&shell);
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());
     if (verbose) new app::EventLoopGap(&shell);
@@ -132,6 +132,6 @@ int main(int argc, char** argv) {
             aws::riparium::GetAccount(), &shell, {},
             [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
     const int code = QApplication::exec();
-    base::begin_shutdown();
+    platform::begin_shutdown();
     return code;
 }

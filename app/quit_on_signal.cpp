@@ -1,7 +1,7 @@
 #include "app/quit_on_signal.h"
 
-#include "app/crash_handler.h"
-#include "base/process/shutdown.h"
+#include "platform/crash_handler.h"
+#include "platform/shutdown.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>
@@ -16,7 +16,7 @@ int pipe_ends[2] = {-1, -1};
 
 // A signal handler may call only async-signal-safe functions, such as write(2).
 void on_quit_signal(int) {
-    base::begin_shutdown();
+    platform::begin_shutdown();
     const char byte = 1;
     [[maybe_unused]] const ssize_t n = ::write(pipe_ends[1], &byte, 1);
 }
@@ -37,7 +37,7 @@ void quitOnSignal(QObject* parent) {
     action.sa_flags = SA_RESTART;
     ::sigaction(SIGTERM, &action, nullptr);
     ::sigaction(SIGINT, &action, nullptr);
-    if (!ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
+    if (!platform::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
 }
 
 } // namespace app

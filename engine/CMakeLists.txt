@@ -55,7 +55,7 @@ riparium_precompile(session LINKS riparium_asio HEADERS ${asio_headers}
                     OWN_HEADERS <api/rows/row_store.h> <api/session.h> <base/json/members.h> <base/log.h> <base/text.h>
                                 <io/http/client.h> <io/net/loop.h>)
 
-foreach(folder base io/crypto io/net io/http serde api metrics
+foreach(folder base platform io/crypto io/net io/http serde api metrics
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
                kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/iam kafka/capture kafka/client kafka/node
                kafka/controller kafka/broker

@@ -1,6 +1,6 @@
 // Entry point of ripariumctl, which runs clusters, injects faults and manages topics. It links no Qt.
 
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
@@ -39,6 +39,6 @@ int main(std::vector<std::string> words) {
 } // namespace ctl
 
 int main(int argc, char** argv) {
-    app::install_crash_handlers("ripariumctl");
+    platform::install_crash_handlers("ripariumctl");
     return ctl::main({argv + 1, argv + argc});
 }

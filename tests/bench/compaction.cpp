@@ -3,7 +3,7 @@
 
 #include "kafka/storage/compaction/compaction.h"
 #include "kafka/records/builder.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "kafka/storage/log.h"
 
 #include "base/rng.h"
@@ -62,7 +62,7 @@ double copy(Disk& disk, const fs::path& folder, const CompactionPlan& plan) {
 int main(int count, char** arguments) {
     if (count < 2) return std::fprintf(stderr, "riparium_compaction_bench FOLDER [MEGABYTES]\n"), 2;
     const std::uint64_t bytes = (count > 2 ? std::strtoull(arguments[2], nullptr, 10) : 500) << 20U;
-    PosixDisk disk;
+    platform::PosixDisk disk;
     const base::SystemClock clock;
     const fs::path folder = fs::path(arguments[1]) / "bench-0";
     LogConfig config;

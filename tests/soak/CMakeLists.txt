@@ -1,5 +1,5 @@
 # An hour of random UI input over the real engine. tests/soak/run builds it with sanitizers and runs it.
-set(app_sources account background_task cluster_copy contexts crash_handler migration sessions)
+set(app_sources account background_task cluster_copy contexts migration sessions)
 list(TRANSFORM app_sources REPLACE ".+" "${CMAKE_SOURCE_DIR}/app/\\0.cpp")
 add_executable(riparium_soak EXCLUDE_FROM_ALL supervisor.cpp supervisor.h load.cpp load.h memory.cpp memory.h soak.cpp ${app_sources})
 target_include_directories(riparium_soak PRIVATE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/tests")

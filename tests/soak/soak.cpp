@@ -1,7 +1,7 @@
 // Sends random input to the window over a real cluster under load and faults, for SOAK_SECONDS (default: one
 // hour). The process must not crash and its memory must stay bounded. SOAK_SEED repeats the same input.
 
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/sessions.h"
 #include "soak/load.h"
 #include "soak/memory.h"
@@ -62,7 +62,7 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
 
 int main(int argc, char** argv) {
     if (argc > 2 && std::string_view(argv[1]) == "--load") return soak::load(argv[2]);
-    app::install_crash_handlers("soak");
+    platform::install_crash_handlers("soak");
     const qint64 seconds = fromEnvironment("SOAK_SECONDS", 3600);
     const auto seed = static_cast<quint64>(fromEnvironment("SOAK_SEED", std::random_device()()));
     QTemporaryDir folder;

@@ -3,7 +3,7 @@
 // requires. After power_cut() every open File is stale, so destroy its users first. Modeled on leveldb's
 // fault_injection_test.
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include "base/rng.h"
 
@@ -15,10 +15,10 @@
 
 namespace test {
 
-using storage::Bytes;
-using storage::fs::path;
+using base::Bytes;
+using std::filesystem::path;
 
-class MemoryDisk final : public storage::Disk {
+class MemoryDisk final : public platform::Disk {
 public:
     /// Fails the n-th operation from now (1 is the next), and all later ones if `sticky`. A failed write
     /// stores the first half of its data.
@@ -81,28 +81,28 @@ public:
         return reads_;
     }
 
-    storage::Result<std::shared_ptr<storage::File>> open(const path& name, storage::OpenMode mode) override {
+    base::Result<std::shared_ptr<platform::File>> open(const path& name, platform::OpenMode mode) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(name); !ok) return ok.error();
-        const bool make = mode == storage::OpenMode::create || mode == storage::OpenMode::truncate;
+        const bool make = mode == platform::OpenMode::create || mode == platform::OpenMode::truncate;
         auto found = names_.find(name);
         if (found == names_.end() && !make) return error(name, "no such file");
         if (found == names_.end()) {
             if (!folders_.contains(name.parent_path())) return error(name, "no such folder");
             found = names_.emplace(name, std::make_shared<Node>()).first;
         }
-        if (mode == storage::OpenMode::truncate) found->second->content.clear();
-        return std::shared_ptr<storage::File>(std::make_shared<MemoryFile>(*this, name, found->second));
+        if (mode == platform::OpenMode::truncate) found->second->content.clear();
+        return std::shared_ptr<platform::File>(std::make_shared<MemoryFile>(*this, name, found->second));
     }
     bool exists(const path& name) override {
         const std::lock_guard guard(mutex_);
         return names_.contains(name) || folders_.contains(name);
     }
-    storage::Result<std::vector<storage::DirectoryEntry>> list(const path& folder) override {
+    base::Result<std::vector<platform::DirectoryEntry>> list(const path& folder) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok.error();
         if (!folders_.contains(folder)) return error(folder, "no such folder");
-        std::vector<storage::DirectoryEntry> entries;
+        std::vector<platform::DirectoryEntry> entries;
         for (const path& name : folders_) {
             if (name.parent_path() == folder && name != folder)
                 entries.push_back({name.filename().string(), true, 0, 0});
@@ -115,13 +115,13 @@ public:
                   [](const auto& a, const auto& b) { return a.name < b.name; });
         return entries;
     }
-    storage::Result<> make_folder(const path& folder) override {
+    base::Result<> make_folder(const path& folder) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok;
         add_folders(folder);
         return {};
     }
-    storage::Result<> rename(const path& from, const path& to) override {
+    base::Result<> rename(const path& from, const path& to) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(from); !ok) return ok;
         if (folders_.contains(from)) {
@@ -134,14 +134,14 @@ public:
         names_.erase(from);
         return {};
     }
-    storage::Result<> remove(const path& name) override {
+    base::Result<> remove(const path& name) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(name); !ok) return ok;
         names_.erase(name);
         folders_.erase(name);
         return {};
     }
-    storage::Result<> sync_folder(const path& folder) override {
+    base::Result<> sync_folder(const path& folder) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok;
         std::erase_if(durable_names_, [&](const auto& entry) { return entry.first.parent_path() == folder; });
@@ -150,23 +150,23 @@ public:
         }
         return {};
     }
-    storage::Result<> sync_all(const path& folder) override {
+    base::Result<> sync_all(const path& folder) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok;
         for (const auto& [name, node] : names_) node->durable = node->content;
         durable_names_ = names_;
         return {};
     }
-    storage::Result<storage::Space> space(const path& folder) override {
+    base::Result<platform::Space> space(const path& folder) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok.error();
-        return storage::Space{1U << 30U, 2U << 30U};
+        return platform::Space{1U << 30U, 2U << 30U};
     }
-    storage::Result<std::unique_ptr<storage::Lock>> lock(const path& name) override {
+    base::Result<std::unique_ptr<platform::Lock>> lock(const path& name) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(name); !ok) return ok.error();
         if (!locked_.insert(name).second) return error(name, "in use by another process");
-        return std::unique_ptr<storage::Lock>(std::make_unique<MemoryLock>(*this, name));
+        return std::unique_ptr<platform::Lock>(std::make_unique<MemoryLock>(*this, name));
     }
 
     base::TimestampMs modified_ms = 0; ///< Reported for every file.
@@ -179,7 +179,7 @@ private:
     };
     using NodePtr = std::shared_ptr<Node>;
 
-    class MemoryLock final : public storage::Lock {
+    class MemoryLock final : public platform::Lock {
     public:
         MemoryLock(MemoryDisk& disk, path name) : disk_(disk), name_(std::move(name)) {}
         ~MemoryLock() override {
@@ -192,12 +192,12 @@ private:
         path name_;
     };
 
-    class MemoryFile final : public storage::File {
+    class MemoryFile final : public platform::File {
     public:
         MemoryFile(MemoryDisk& disk, path name, NodePtr node)
             : disk_(disk), name_(std::move(name)), node_(std::move(node)) {}
 
-        storage::Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override {
+        base::Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override {
             const std::lock_guard guard(disk_.mutex_);
             ++disk_.writes_;
             std::vector<base::Byte> all;
@@ -209,7 +209,7 @@ private:
             std::copy(all.begin(), all.end(), content.begin() + static_cast<std::ptrdiff_t>(at));
             return ok;
         }
-        storage::Result<std::size_t> pread(std::span<base::Byte> into, std::uint64_t at) override {
+        base::Result<std::size_t> pread(std::span<base::Byte> into, std::uint64_t at) override {
             const std::lock_guard guard(disk_.mutex_);
             ++disk_.reads_;
             if (auto ok = disk_.step(name_); !ok) return ok.error();
@@ -219,21 +219,21 @@ private:
             std::copy_n(content.begin() + static_cast<std::ptrdiff_t>(at), n, into.begin());
             return n;
         }
-        storage::Result<> fdatasync() override {
+        base::Result<> fdatasync() override {
             const std::lock_guard guard(disk_.mutex_);
             if (auto ok = disk_.step(name_); !ok) return ok;
             node_->durable = node_->content;
             return {};
         }
         void preallocate(std::uint64_t at, std::uint64_t length) override { node_->reserved = at + length; }
-        storage::Result<> truncate(std::uint64_t size) override {
+        base::Result<> truncate(std::uint64_t size) override {
             const std::lock_guard guard(disk_.mutex_);
             if (auto ok = disk_.step(name_); !ok) return ok;
             node_->content.resize(size);
             node_->reserved = std::min(node_->reserved, size);
             return {};
         }
-        storage::Result<std::uint64_t> size() override {
+        base::Result<std::uint64_t> size() override {
             const std::lock_guard guard(disk_.mutex_);
             return std::uint64_t{node_->content.size()};
         }
@@ -244,10 +244,10 @@ private:
         NodePtr node_;
     };
 
-    static storage::Error error(const path& name, std::string_view why) {
+    static base::Error error(const path& name, std::string_view why) {
         return {kafka::ErrorCode::kafka_storage_error, name.string() + ": " + std::string(why)};
     }
-    storage::Result<> step(const path& name) {
+    base::Result<> step(const path& name) {
         ++operations_;
         if (fail_at_ == 0 || operations_ < fail_at_ || (!sticky_ && operations_ > fail_at_)) return {};
         return error(name, failure_reason_);

@@ -10,7 +10,7 @@
 #include "kafka/controller/controller.h"
 #include "kafka/node/disk_pool.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "support/process_range.h"
 
 #include <QTemporaryDir>
@@ -264,7 +264,7 @@ private:
     node::Services services() { return {loop_, *pool_, disk_, clock_, reports_, &links_}; }
 
     QTemporaryDir dir_;
-    storage::PosixDisk real_disk_;
+    platform::PosixDisk real_disk_;
     storage::FaultDisk disk_{real_disk_};
     base::SystemClock clock_;
     ReportRecorder reports_;

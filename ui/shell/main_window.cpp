@@ -1,6 +1,6 @@
 #include "ui/shell/main_window.h"
 
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
@@ -162,7 +162,7 @@ void MainWindow::connectParts() {
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
     connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
     connect(closing_, &Closing::aboutToQuit, this, [this] {
-        base::begin_shutdown();
+        platform::begin_shutdown();
         session_->saveAndStopRecording();
     });
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });

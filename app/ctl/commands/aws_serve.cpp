@@ -1,7 +1,7 @@
 // ripariumctl aws: serves the emulated Amazon MSK API in the foreground, imports clusters, and restarts
 // FAILED ones.
 
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/input_file.h"
 #include "app/ctl/layouts.h"
@@ -13,7 +13,7 @@
 #include "aws/types/riparium.h"
 #include "base/enum_names.h"
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "base/text.h"
 
 #include <charconv>
@@ -58,9 +58,9 @@ int aws_serve(const Invocation& call) {
     sigemptyset(&ends);
     sigaddset(&ends, SIGINT);
     sigaddset(&ends, SIGTERM);
-    if (!app::ignores_sighup()) sigaddset(&ends, SIGHUP);
+    if (!platform::ignores_sighup()) sigaddset(&ends, SIGHUP);
     pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-    base::start_shutdown_watchdog({SIGINT, SIGTERM});
+    platform::start_shutdown_watchdog({SIGINT, SIGTERM});
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return report_failure(opened.error().detail);
     (*opened)->call_when_started([endpoint = (*opened)->endpoint()] {
@@ -68,7 +68,7 @@ int aws_serve(const Invocation& call) {
     });
     int number = 0;
     sigwait(&ends, &number);
-    base::begin_shutdown();
+    platform::begin_shutdown();
     base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters", ::sigabbrev_np(number));
     return 0;
 }

@@ -8,7 +8,7 @@
 #include "base/rng.h"
 #include "kafka/capture/export.h"
 #include "kafka/capture/frames.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "kafka/wire/api_table.h"
 
 #include <atomic>
@@ -84,7 +84,7 @@ int capture_requests(const Invocation& call) {
         query.after = response->last;
         if (std::ssize(response->exchanges) < query.limit) cluster.pause();
     }
-    const auto written = file ? storage::write_private_file(*file, capture::pcap(all)) : base::Result<>();
+    const auto written = file ? platform::write_private_file(*file, capture::pcap(all)) : base::Result<>();
     return written ? 0 : report_error(written.error());
 }
 

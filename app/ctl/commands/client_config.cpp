@@ -8,7 +8,7 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/control/security_json.h"
 #include "session/local/security/client_files.h"
 #include "session/local/security/secrets.h"
@@ -104,7 +104,7 @@ int write_config(const fs::path& folder, api::ClientLanguage language, api::Clie
     if (error) return report_failure(fmt::format("Cannot create {}: {}", folder.string(), error.message()));
     std::string written;
     if (!access.authority.empty()) {
-        const auto text = storage::read_private_file(access.authority);
+        const auto text = platform::read_private_file(access.authority);
         if (!text) return report_failure(text.error().detail);
         access.authority = absolute((folder / "ca.pem").string());
         if (const auto done = local::write_trusted_file(folder, *text); !done)
@@ -113,7 +113,7 @@ int write_config(const fs::path& folder, api::ClientLanguage language, api::Clie
         written = access.authority + '\n';
     }
     const api::ClientConfig config = api::client_config(language, access);
-    if (const auto done = storage::write_private_file(folder / config.file, config.text); !done)
+    if (const auto done = platform::write_private_file(folder / config.file, config.text); !done)
         return report_failure(done.error().detail);
     return print(written + (folder / config.file).string() + '\n');
 }

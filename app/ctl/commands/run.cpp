@@ -9,7 +9,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_lifecycle.h"
@@ -186,9 +186,9 @@ public:
     }
     /// The data is disposable, so kill the child without a clean shutdown and delete its folder.
     ~ClusterProcess() {
-        base::start_shutdown_watchdog({SIGTERM});
+        platform::start_shutdown_watchdog({SIGTERM});
         const auto step =
-            base::shutdown_step("the deletion of " + folder_.string() + " and its remote segments");
+            platform::shutdown_step("the deletion of " + folder_.string() + " and its remote segments");
         if (pid_ > 0 && !exited_) {
             kill_helpers();
             ::kill(pid_, SIGKILL);
@@ -298,7 +298,7 @@ private:
         pollfd waits[] = {{signal_fd_, POLLIN, 0},
                           {cluster_process_died_ ? -1 : cluster_process_.socket(), POLLIN, 0},
                           {reads_input ? input : -1, POLLIN, 0}};
-        if (terminating_ && base::has_shutdown_reached(base::ShutdownStage::kill_helpers) &&
+        if (terminating_ && platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers) &&
             command_pid_ > 0) {
             terminating_ = false;
             ::kill(command_pid_, SIGKILL);
@@ -329,8 +329,8 @@ private:
         if (signal == SIGCHLD) return reap_children();
         if (signal == SIGTERM) { // An interactive command may survive the other signals on purpose.
             terminating_ = true;
-            base::start_shutdown_watchdog();
-            base::begin_shutdown();
+            platform::start_shutdown_watchdog();
+            platform::begin_shutdown();
         }
         if (command_pid_ < 0) {
             if (is_termination_signal(signal)) exit_code_ = signal_exit_base + signal;

@@ -5,7 +5,7 @@
 #include "app/ctl/commands/run.h"
 #include "app/ctl/input_file.h"
 #include "kafka/client/admin/users.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/control/security_json.h"
 #include "session/local/security/secrets.h"
 #include "session/local/security/trust_stores.h"
@@ -30,14 +30,14 @@ base::Result<> issue_client_certificate_into(const fs::path& folder, const std::
     wanted.period = crypto::validity_period(clock.wall_ms(), 365);
     const auto made = secrets.issue(wanted);
     if (!made) return made.error();
-    return storage::write_private_file(folder / "app.pem", made->key + made->certificates);
+    return platform::write_private_file(folder / "app.pem", made->key + made->certificates);
 }
 
 base::Result<> write_configs_for_all_languages(const fs::path& folder, const api::ClientAccess& access) {
-    if (const auto made = storage::make_private_folder(folder); !made) return made;
+    if (const auto made = platform::make_private_folder(folder); !made) return made;
     for (const std::string_view word : api::client_languages()) {
         const api::ClientConfig config = api::client_config(*api::client_language(word), access);
-        if (const auto written = storage::write_private_file(folder / config.file, config.text); !written)
+        if (const auto written = platform::write_private_file(folder / config.file, config.text); !written)
             return written;
     }
     return {};
@@ -64,7 +64,7 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
     if (declared.users)
         for (const api::UserSpec& user : *declared.users)
             if (user.name == default_client_name) password = user.password.value_or(password);
-    base::Result<> done = storage::make_private_folder(folder);
+    base::Result<> done = platform::make_private_folder(folder);
     if (done && (plan.scram || plan.sasl_plaintext))
         done = runner.execute(api::SetUser{default_client_name, password});
     if (done && plan.certificate != api::ClientCertificate::none)

@@ -7,7 +7,7 @@
 #include "app/ctl/commands/run.h"
 #include "app/ctl/output.h"
 #include "base/json/members.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "session/local/security/approval_scan.h"
 
 #include <boost/json.hpp>
@@ -127,8 +127,8 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         if (plan.aws) account.emplace(runner, plan.folder, *plan.aws);
         runner.start(false);
         code = run_until_peer_closes(runner, account, plan, socket);
-        base::start_shutdown_watchdog();
-        base::begin_shutdown();
+        platform::start_shutdown_watchdog();
+        platform::begin_shutdown();
     }
     remove_temporary_cluster(plan.folder);
     return code;

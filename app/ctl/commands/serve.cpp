@@ -1,7 +1,7 @@
 // ripariumctl serve: runs a cluster in the foreground.
 
 #include "api/rows/remote_store.h"
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/aws/cluster_account.h"
@@ -11,7 +11,7 @@
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
@@ -175,7 +175,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
             signalfd_siginfo info{};
             if (::read(signals, &info, sizeof info) > 0 && !stopping) {
                 stopping = true;
-                base::begin_shutdown();
+                platform::begin_shutdown();
                 base::log::info("app", "SIG{}: stopping the cluster",
                                 ::sigabbrev_np(static_cast<int>(info.ssi_signo)));
                 runner.stop();
@@ -211,11 +211,11 @@ int serve(const Invocation& call) {
     sigemptyset(&stops);
     sigaddset(&stops, SIGINT);
     sigaddset(&stops, SIGTERM);
-    if (!app::ignores_sighup()) sigaddset(&stops, SIGHUP);
+    if (!platform::ignores_sighup()) sigaddset(&stops, SIGHUP);
     const int signals = open_signalfd(stops);
     if (signals < 0) return report_failure("no file descriptors left; raise 'ulimit -n'.");
 
-    base::start_shutdown_watchdog({SIGINT, SIGTERM});
+    platform::start_shutdown_watchdog({SIGINT, SIGTERM});
     if (arguments->container)
         if (const auto done =
                 arguments->container->update_users(arguments->serve_options.layout, arguments->options);
@@ -225,9 +225,9 @@ int serve(const Invocation& call) {
     std::optional<ClusterAccount> account;
     if (arguments->aws) account.emplace(runner, arguments->options.data_dir, *arguments->aws);
     runner.start(call.has("--new-addresses"));
-    const auto step = base::shutdown_step("the cluster");
+    const auto step = platform::shutdown_step("the cluster");
     const int code = serve_until_stopped(runner, arguments->container.get(), account, signals);
-    base::begin_shutdown();
+    platform::begin_shutdown();
     return code;
 }
 

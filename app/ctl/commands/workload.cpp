@@ -7,7 +7,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "services/workload/load_generators.h"
 #include "session/contexts/librdkafka_settings.h"
 
@@ -139,7 +139,7 @@ bool wait_for_termination_signal(int signals) {
     pollfd wait{signals, POLLIN, 0};
     if (::poll(&wait, 1, 1000) <= 0) return false;
     signalfd_siginfo info{};
-    base::begin_shutdown();
+    platform::begin_shutdown();
     return ::read(signals, &info, sizeof info) > 0;
 }
 
@@ -185,7 +185,7 @@ void stop_generators(workload::LoadGenerators& generators, api::Feed& feed, Gene
     const Instant deadline = std::chrono::steady_clock::now() + generator_stop_timeout;
     while (!stats.has_ended()) {
         const bool is_interrupted = wait_for_termination_signal(signals) ||
-                                    base::has_shutdown_reached(base::ShutdownStage::kill_clients);
+                                    platform::has_shutdown_reached(platform::ShutdownStage::kill_clients);
         if (is_interrupted || std::chrono::steady_clock::now() >= deadline) generators.kill_all();
         stats.take(feed);
     }
@@ -215,7 +215,7 @@ int workload(const Invocation& call) {
     sigaddset(&ends, SIGINT);
     sigaddset(&ends, SIGTERM);
     const int signals = open_signalfd(ends); // Before any thread starts that could receive them.
-    base::start_shutdown_watchdog({SIGINT, SIGTERM});
+    platform::start_shutdown_watchdog({SIGINT, SIGTERM});
 
     api::Feed feed;
     GeneratorStats stats;

@@ -1,6 +1,6 @@
 #include "app/ctl/records/copy_reporter.h"
 
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 #include "app/ctl/command.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -35,7 +35,7 @@ void catch_copy_interrupt(SecondInterrupt second) {
     for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
     // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
     action.sa_flags = SA_RESTART;
-    if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
+    if (!platform::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
 }
 
 bool is_copy_interrupted() {

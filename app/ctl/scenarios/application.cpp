@@ -1,6 +1,6 @@
 #include "app/ctl/scenarios/application.h"
 
-#include "services/components/process_group.h"
+#include "platform/process_group.h"
 
 #include <csignal>
 #include <fmt/format.h>
@@ -11,7 +11,7 @@ namespace ctl {
 base::Result<> Application::start() {
     if (is_running()) return {};
     kill();
-    auto processes = std::make_unique<components::ProcessGroup>();
+    auto processes = std::make_unique<platform::ProcessGroup>();
     if (const auto started = processes->start(command_, {.input = {}, .merge_output = true}); !started)
         return started;
     group_ = ::getpgid(processes->pid());

@@ -2,7 +2,7 @@
 // The user's application during a scenario, or a `background` step. Neither it nor its descendants outlive
 // this object. Use it from one thread; another one reads the output, so that the program never blocks on it.
 
-#include "base/process/spawn.h"
+#include "platform/spawn.h"
 #include "base/result.h"
 
 #include <mutex>
@@ -13,7 +13,7 @@ namespace ctl {
 
 class Application {
 public:
-    explicit Application(base::CommandLine command) : command_(std::move(command)) {}
+    explicit Application(platform::CommandLine command) : command_(std::move(command)) {}
 
     /// Does nothing if it is running.
     base::Result<> start();
@@ -34,7 +34,7 @@ private:
     /// Returns false after an unexpected end.
     bool record(const std::string& text, std::optional<int> exit_code);
 
-    base::CommandLine command_;
+    platform::CommandLine command_;
     mutable std::mutex mutex_;
     int group_ = 0; ///< The ID of its process group, or 0 if it is not running.
     bool is_terminating_ = false;

@@ -6,9 +6,9 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/scenarios/step_runner.h"
 #include "app/ctl/table.h"
-#include "base/process/shell.h"
+#include "base/shell.h"
 #include "base/text.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/components/installer.h"
 #include "session/local/security/approval_store.h"
 #include "session/local/topology/address_registry.h"
@@ -40,7 +40,7 @@ fs::path progress_file(const Scenario& lab) {
 }
 
 LabProgress load_progress(const Scenario& lab) {
-    const auto text = storage::read_private_file(progress_file(lab));
+    const auto text = platform::read_private_file(progress_file(lab));
     const base::JsonObject json = base::parse_object(text ? *text : "").value_or(base::JsonObject());
     return {std::clamp<std::int64_t>(base::number_at(json, "steps_done"), 0, std::ssize(lab.lab->steps)),
             base::number_at(json, "score", -1)};
@@ -49,7 +49,7 @@ LabProgress load_progress(const Scenario& lab) {
 void save_progress(const Scenario& lab, const LabProgress& progress) {
     std::error_code error;
     fs::create_directories(progress_file(lab).parent_path(), error);
-    const auto saved = storage::write_private_file(
+    const auto saved = platform::write_private_file(
         progress_file(lab),
         base::json_text({{"steps_done", progress.steps_done}, {"score", progress.score}}));
     if (!saved) report_failure("Your progress was not saved. " + saved.error().detail);
@@ -98,12 +98,12 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
             base::ErrorCategory::not_found,
             fmt::format("This lab needs downloads. Install them first:\n  ripariumctl components install {}",
                         fmt::join(missing, "\n  ripariumctl components install ")));
-    const base::Descriptor built_in = base::memory_file(scenario.text);
+    const platform::Descriptor built_in = platform::memory_file(scenario.text);
     std::vector<std::string> words{"run", "--file",
                                    scenario.file.empty() ? fmt::format("/proc/self/fd/{}", built_in.get())
                                                          : scenario.file.string()};
     words.insert(words.end(), scenario.lab->options.begin(), scenario.lab->options.end());
-    auto before = base::current_environment();
+    auto before = platform::current_environment();
     auto cluster = start_temporary_cluster(parse_command_line(words).call, is_interrupted);
     if (!cluster) return cluster;
     const fs::path folder = fs::path(cluster->data_dir) / "lab";
@@ -112,15 +112,15 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
         "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
         base::shell_quoted(fs::read_symlink("/proc/self/exe", error).parent_path().string()),
         context_variable);
-    for (const auto& [name, value] : base::current_environment())
+    for (const auto& [name, value] : platform::current_environment())
         if (const auto old = before.extract(name); !old || old.mapped() != value)
             script += fmt::format("export {}={}\n", name, base::shell_quoted(value));
     for (const auto& [name, value] : before) script += "unset " + base::shell_quoted(name) + '\n';
     auto files = scenario.lab->files;
     files["env.sh"] = script;
-    base::Result<> done = storage::make_private_folder(folder);
+    base::Result<> done = platform::make_private_folder(folder);
     for (const auto& [name, content] : files)
-        if (done) done = storage::write_private_file(folder / name, content);
+        if (done) done = platform::write_private_file(folder / name, content);
     if (!done) return done.error();
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::without,
                             std::chrono::seconds(30));

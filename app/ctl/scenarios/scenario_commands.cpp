@@ -12,7 +12,7 @@
 #include "app/ctl/scenarios/scenario_run.h"
 #include "app/ctl/scenarios/step_runner.h"
 #include "app/ctl/table.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/components/jars/files.h"
 #include "session/local/security/approval_store.h"
 
@@ -208,7 +208,7 @@ int scenario_run(const Invocation& call) {
         call.has("--data-dir") ? use_running_cluster(call) : start_scenario_cluster(call, *scenarios);
     if (!cluster) return report_invalid(cluster.error());
     // A second run would heal the faults of the first, which could then pass.
-    const base::Descriptor lock = components::open_locked(cluster->data_dir, O_RDONLY, LOCK_EX | LOCK_NB);
+    const platform::Descriptor lock = components::open_locked(cluster->data_dir, O_RDONLY, LOCK_EX | LOCK_NB);
     if (!lock && errno == EWOULDBLOCK)
         return report_invalid({base::ErrorCategory::aborted,
                                "Another scenario is running on this cluster. Wait for it, or stop it."});
@@ -222,7 +222,7 @@ int scenario_run(const Invocation& call) {
                                                                        : std::vector<std::string>();
     for (Scenario& scenario : *scenarios) scenario.topics.other_clients = others;
     Application application(
-        {{call.arguments.begin() + 1, call.arguments.end()}, base::current_environment(), {}});
+        {{call.arguments.begin() + 1, call.arguments.end()}, platform::current_environment(), {}});
     std::vector<ScenarioResult> results;
     ScenarioState verdict = ScenarioState::skipped;
     for (const Scenario& scenario : *scenarios) {
@@ -247,9 +247,9 @@ int scenario_run(const Invocation& call) {
         (void)session.request(api::StopCluster{});
         cluster->keep_folder();
     }
-    base::Result<> written = storage::write_private_file(page, html_report(results, verdict, kept));
-    if (written) written = storage::write_private_file(*folder / "junit.xml", junit_report(results));
-    if (written) written = storage::write_private_file(*folder / "application.log", application.output());
+    base::Result<> written = platform::write_private_file(page, html_report(results, verdict, kept));
+    if (written) written = platform::write_private_file(*folder / "junit.xml", junit_report(results));
+    if (written) written = platform::write_private_file(*folder / "application.log", application.output());
     if (!written) return report_invalid(written.error());
     print_event(call, "result", {{"state", state_name(verdict)}, {"report", page}, {"kept_folder", kept}},
                 fmt::format("Result: {}\nReport: {}\n{}", state_name(verdict), page,

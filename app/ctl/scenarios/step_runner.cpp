@@ -3,7 +3,7 @@
 #include "app/ctl/output.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "services/components/process_group.h"
+#include "platform/process_group.h"
 
 #include <atomic>
 #include <boost/json.hpp>
@@ -89,7 +89,7 @@ void print_event(const Invocation& call, const char* name, base::JsonObject memb
 }
 
 StepRunner::StepRunner(std::string data_dir, std::filesystem::path folder, std::function<bool()> goes_on)
-    : data_dir_(std::move(data_dir)), context_{{}, base::current_environment(), std::move(folder)},
+    : data_dir_(std::move(data_dir)), context_{{}, platform::current_environment(), std::move(folder)},
       goes_on_(std::move(goes_on)) {
     std::error_code error;
     const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
@@ -125,8 +125,8 @@ std::vector<std::string> StepRunner::expanded_words(const ScenarioStep& step) co
     return words;
 }
 
-base::Result<base::CommandLine> StepRunner::command_of(const ScenarioStep& step) const {
-    base::CommandLine command = context_;
+base::Result<platform::CommandLine> StepRunner::command_of(const ScenarioStep& step) const {
+    platform::CommandLine command = context_;
     if (!step.folder.empty()) command.folder = step.folder;
     command.arguments = {"/bin/sh", "-ec", step.command};
     if (step.kind != ScenarioStep::Kind::run) return command;
@@ -144,7 +144,7 @@ base::Result<base::CommandLine> StepRunner::command_of(const ScenarioStep& step)
 base::Result<std::string> StepRunner::attempt(const ScenarioStep& step, base::Duration limit) {
     const auto command = command_of(step);
     if (!command) return command.error();
-    components::ProcessGroup processes;
+    platform::ProcessGroup processes;
     if (const auto started = processes.start(*command, {.input = step.input}); !started)
         return started.error();
     const auto deadline = std::chrono::steady_clock::now() + limit;

@@ -41,10 +41,10 @@ public:
     bool wait_until(base::Duration limit, const std::function<bool()>& condition) const;
 
 private:
-    base::Result<base::CommandLine> command_of(const ScenarioStep& step) const;
+    base::Result<platform::CommandLine> command_of(const ScenarioStep& step) const;
 
     std::string data_dir_, program_;
-    base::CommandLine context_; ///< The environment and the folder.
+    platform::CommandLine context_; ///< The environment and the folder.
     std::map<std::string, std::string> variables_;
     std::function<bool()> goes_on_;
     std::list<Application> background_;

@@ -1,7 +1,7 @@
 #include "aws/gateway/account_folder.h"
 
 #include "kafka/iam/sigv4.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
 
@@ -47,8 +47,8 @@ void relocate_account(AccountStore& store, const fs::path& account) {
 
 base::Result<AccountStore> load_account_store(const fs::path& account) {
     const fs::path file = account / local::account_store_file;
-    storage::PosixDisk disk;
-    const auto bytes = storage::read_file(disk, file, 1U << 30U);
+    platform::PosixDisk disk;
+    const auto bytes = platform::read_file(disk, file, 1U << 30U);
     if (!bytes) return bytes.error();
     auto document = base::parse_object(base::as_text(*bytes));
     auto store = document ? read_store(std::move(*document))

@@ -20,9 +20,9 @@
 #include "aws/gateway/upstream/upstream.h"
 #include "base/assert.h"
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "kafka/iam/cluster_access.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/secrets.h"
@@ -43,11 +43,11 @@ base::Error account_open_error(std::string message) {
 AwsGateway::AwsGateway(AccountOptions options) : options_(std::move(options)) {}
 
 AwsGateway::~AwsGateway() {
-    auto step = base::shutdown_step("the AWS endpoint");
+    auto step = platform::shutdown_step("the AWS endpoint");
     loop_.stop();
     if (unsaved_) (void)save();
     // The pipelines stop before the clusters, so that they can commit their offsets.
-    step = base::shutdown_step("the Lambda mappings and Firehose streams");
+    step = platform::shutdown_step("the Lambda mappings and Firehose streams");
     if (firehose_) firehose_->request_stop();
     mappings_.reset();
     firehose_.reset();
@@ -56,7 +56,7 @@ AwsGateway::~AwsGateway() {
     if (!connectors_) return; // The account was never opened.
     connectors_.reset();      // This ends the downloads of plugins.
     local::ApprovalStore().pin(connectors_approval(options_.folder), connectors_fingerprint(options_.folder));
-    step = base::shutdown_step("the AWS emulator");
+    step = platform::shutdown_step("the AWS emulator");
     upstream_->stop_component();
 }
 
@@ -68,7 +68,7 @@ base::Result<> AwsGateway::open() {
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
     if (const auto safe = local::check_safe_to_write(options_.folder); !safe) return safe;
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
-    storage::restrict_to_owner(options_.folder);
+    platform::restrict_to_owner(options_.folder);
     auto lock = disk_.lock(options_.folder / ".lock");
     if (!lock)
         return account_open_error(
@@ -102,7 +102,7 @@ base::Result<> AwsGateway::open() {
             fmt::format("The root's access key in {} contains a line break. Remove iam.root.keys "
                         "from the file to get a new key.",
                         (options_.folder / store_file).string()));
-    if (const auto written = storage::write_private_file(options_.folder / "credentials", credentials);
+    if (const auto written = platform::write_private_file(options_.folder / "credentials", credentials);
         !written)
         return written;
     if (options_.listen && identity_store_.any_credentials)
@@ -170,7 +170,7 @@ base::Result<> AwsGateway::listen() {
 
 base::Result<> AwsGateway::save() {
     auto saved =
-        storage::write_private_file(options_.folder / store_file, base::json_text(store_document(store_)));
+        platform::write_private_file(options_.folder / store_file, base::json_text(store_document(store_)));
     if (saved) unsaved_ = false;
     return saved;
 }

@@ -8,7 +8,7 @@
 #include "aws/gateway/store/account_store.h"
 #include "io/http/server.h"
 #include "kafka/iam/cluster_access.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
 #include <map>
 #include <thread>
@@ -42,7 +42,7 @@ public:
     const AccountOptions& options() const { return options_; }
     /// Whether the port is bound to loopback.
     bool is_local() const { return options_.address.starts_with("127."); }
-    storage::Disk& disk() { return disk_; }
+    platform::Disk& disk() { return disk_; }
     const base::Clock& clock() const { return clock_; }
     base::TimestampMs now() const { return clock_.wall_ms(); }
 
@@ -87,8 +87,8 @@ private:
 
     AccountOptions options_;
     base::SystemClock clock_;
-    storage::PosixDisk disk_;
-    std::unique_ptr<storage::Lock> lock_;
+    platform::PosixDisk disk_;
+    std::unique_ptr<platform::Lock> lock_;
     std::jthread connectors_use_; ///< See local::ApprovalStore::begin_use().
     AccountStore store_;
     iam::IdentityStore identity_store_;

@@ -15,7 +15,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "kafka/metadata/configs/tiered_configs.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
@@ -52,8 +52,8 @@ void delete_cluster_data(const std::filesystem::path& folder, const std::stop_to
     if (stop.stop_requested()) return;
     if (!deleted) base::log::warn("gateway", "{}", deleted.error().detail);
     local::ApprovalStore().revoke_all(folder);
-    storage::PosixDisk disk;
-    if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
+    platform::PosixDisk disk;
+    if (const auto removed = disk.exists(folder) ? platform::remove_tree(disk, folder) : base::Result<>();
         !removed)
         base::log::warn("gateway", "{}", removed.error().detail);
 }
@@ -179,8 +179,8 @@ void ClusterReconciler::drain() {
 /// older version stored there.
 base::Result<> ClusterReconciler::join_account() {
     const std::filesystem::path folder = entry().folder, authority = gateway_.options().folder / "security";
-    const auto certificate = storage::read_private_file(authority / "ca.pem"),
-               key = storage::read_private_file(authority / "ca.key");
+    const auto certificate = platform::read_private_file(authority / "ca.pem"),
+               key = platform::read_private_file(authority / "ca.key");
     if (!certificate || !key) return (certificate ? key : certificate).error();
     if (const auto joined = local::Secrets(folder, gateway_.clock()).join_account({*certificate, *key});
         !joined)
@@ -197,10 +197,10 @@ base::Result<> ClusterReconciler::join_account() {
 /// Creates the document and the data folder, with the account's CA and identities, before the first start.
 base::Result<> ClusterReconciler::create_files() {
     const std::filesystem::path document = entry().document, folder = entry().folder;
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (disk.exists(document)) return {};
     for (const auto& each : {gateway_.options().folder / "keys", folder.parent_path(), folder})
-        if (const auto made = storage::make_private_folder(each); !made) return made;
+        if (const auto made = platform::make_private_folder(each); !made) return made;
     if (const auto joined = join_account(); !joined) return joined;
     api::ClusterLayout layout = msk::layout_of(entry().info);
     layout.automatic_recovery = true;
@@ -311,7 +311,7 @@ void ClusterReconciler::delete_cluster() {
             ::close(*socket);
             return; // Another process has just started it.
         }
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         auto lock = local::DataDir(disk, folder).lock();
         if (!lock && ::access(folder.c_str(), W_OK) == 0) return; // An offline operation is using the folder.
         if (gateway_.options().host) gateway_.options().host({HostRequest::close, document, {}});

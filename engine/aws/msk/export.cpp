@@ -4,7 +4,7 @@
 #include "api/acl_text.h"
 #include "aws/msk/description.h"
 #include "aws/msk/name_mapping.h"
-#include "base/process/shell.h"
+#include "base/shell.h"
 #include "base/text.h"
 
 #include <algorithm>

@@ -35,14 +35,14 @@ std::vector<std::filesystem::path> config_topic_folders(local::ClusterContext& c
 /// The cluster ID, and a digest of each distinct segment of the config topic. Encryption does not change it.
 /// REQUIRES: no node runs.
 std::string connectors_fingerprint(local::ClusterContext& cluster) {
-    storage::Disk& disk = cluster.encrypted_disk;
+    platform::Disk& disk = cluster.encrypted_disk;
     std::set<std::string> digests;
     for (const auto& folder : config_topic_folders(cluster)) {
         const auto files = disk.list(folder);
         if (!files) continue;
-        for (const storage::DirectoryEntry& file : *files) {
+        for (const platform::DirectoryEntry& file : *files) {
             if (file.size == 0 || !(file.name.ends_with(".log") || file.name.ends_with(".swap"))) continue;
-            const auto bytes = storage::read_file(disk, folder / file.name);
+            const auto bytes = platform::read_file(disk, folder / file.name);
             digests.insert(
                 bytes ? fmt::format("{:02x}", fmt::join(crypto::hash(crypto::Digest::sha256, *bytes), ""))
                       : local::files_fingerprint(folder / file.name));

@@ -51,7 +51,7 @@ private:
     const local::AccountService& account_;
     schema_registry::SchemaRegistryService& registry_;
     const DeclaredConnectorService& declared_;
-    const api::ConnectProperties user_environment_ = base::current_environment();
+    const api::ConnectProperties user_environment_ = platform::current_environment();
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().
     bool approved_ = false;

@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "base/text.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/secrets.h"
 
 #include <algorithm>
@@ -22,14 +22,14 @@ std::string_view broker_listener_for(WorkerAccess::Listener listener, const api:
 /// Without a `principal`, it reads only the trusted CAs.
 base::Result<> read_worker_certificates(local::Secrets& secrets, const std::string& principal,
                                         KafkaAccess& access) {
-    const auto trusted = storage::read_private_file(secrets.trusted());
+    const auto trusted = platform::read_private_file(secrets.trusted());
     if (!trusted) return trusted.error();
     access.trusted_pem = *trusted;
     if (principal.empty()) return {};
     const auto own = secrets.node(principal, {});
     if (!own) return own.error();
     for (const auto& file : {own->key, own->certificates}) {
-        const auto pem = storage::read_private_file(file);
+        const auto pem = platform::read_private_file(file);
         if (!pem) return pem.error();
         access.identity_pem += *pem;
     }

@@ -2,7 +2,7 @@
 
 #include "base/base64.h"
 #include "base/json/members.h"
-#include "base/process/helper_mark.h"
+#include "platform/helper_mark.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -78,8 +78,8 @@ AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget&
     if (!placement) return placement.error();
 
     Invocation invocation{.request_id = new_request_id()};
-    base::CommandLine command{base::as_helper(base::HelperKind::function, {"/bin/sh", "-c", target.command}),
-                              base::current_environment(),
+    platform::CommandLine command{platform::as_helper(platform::HelperKind::function, {"/bin/sh", "-c", target.command}),
+                              platform::current_environment(),
                               {}};
     // With the user's own AWS settings, the handler would call the real AWS.
     std::erase_if(command.environment,

@@ -1,1 +1,1 @@
-riparium_library(schema_registry HEADERS session LINKS riparium_local riparium_external)
+riparium_library(schema_registry HEADERS session LINKS riparium_platform riparium_local riparium_external)

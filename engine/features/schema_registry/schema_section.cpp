@@ -1,7 +1,7 @@
 #include "features/schema_registry/schema_section.h"
 
 #include "features/schema_registry/client/schema_graph.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "serde/schema/registered_schema.h"
 #include "session/local/topology/document.h"
 
@@ -141,7 +141,7 @@ bool has_json_schema_keyword(std::string_view text) {
 base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterResources& resources) {
     if (!resources.schemas) return {};
     constexpr std::size_t max_total_bytes = 16 << 20;
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     std::error_code error;
     for (std::size_t i = 0, bytes = 0; i < resources.schemas->size(); ++i) {
         api::SchemaSpec& spec = (*resources.schemas)[i];
@@ -152,7 +152,7 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
         if (!schema_type_of_file(spec.file) || !std::filesystem::is_regular_file(*file, error))
             return schema_error(resources, i,
                                 "a schema file must be a regular file that ends in .avsc, .proto or .json.");
-        const auto content = storage::read_file(disk, *file, serde::max_document_bytes);
+        const auto content = platform::read_file(disk, *file, serde::max_document_bytes);
         if (!content) return schema_error(resources, i, content.error().detail);
         spec.definition.text = base::as_text(*content);
         bytes += spec.definition.text.size();

@@ -34,7 +34,7 @@ private:
     local::ClusterContext& cluster_;
     schema_registry::SchemaRegistryService& registry_;
     DeclaredSqlService& declared_;
-    const ServerConfig user_config_ = user_config(base::current_environment());
+    const ServerConfig user_config_ = user_config(platform::current_environment());
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().
     kafka_connect::WorkerAccess access_{cluster_, "sql-server"};

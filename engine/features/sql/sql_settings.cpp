@@ -137,7 +137,7 @@ base::Result<SqlSettings> sql_settings(const api::Context& context) {
             fmt::format("sql.servers must be a number from 0 to {}.", api::max_service_processes));
     settings.url = contexts::url_without_credentials(aws_sdk::setting(context.properties, "ksql.url"));
     if (settings.url.empty()) {
-        const Settings user = base::current_environment();
+        const Settings user = platform::current_environment();
         if (!components::is_plain_name(sql_service_id(context, user)))
             return contexts::config_error(
                 "sql.service.id must consist of letters, digits, '.', '_' and '-'.");

@@ -1,1 +1,1 @@
-riparium_library(crypto LINKS riparium_base PRIVATE_LINKS OpenSSL::Crypto)
+riparium_library(crypto LINKS riparium_platform riparium_base PRIVATE_LINKS OpenSSL::Crypto)

@@ -1,6 +1,6 @@
 #include "io/crypto/key_stores.h"
 
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 #include "base/utf8.h"
 #include "io/crypto/openssl.h"
 
@@ -54,7 +54,7 @@ private:
     static OSSL_LIB_CTX* library() {
         static OSSL_LIB_CTX* const shared = [] {
             OSSL_LIB_CTX* const created = OSSL_LIB_CTX_new();
-            if (const auto modules = base::bundled_path("lib/ossl-modules"))
+            if (const auto modules = platform::bundled_path("lib/ossl-modules"))
                 OSSL_PROVIDER_set_default_search_path(created, modules->c_str());
             OSSL_PROVIDER_load(created, "default");
             OSSL_PROVIDER_load(created, "legacy");

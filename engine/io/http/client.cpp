@@ -2,8 +2,8 @@
 #include "io/http/client.h"
 
 #include "base/assert.h"
-#include "base/process/bundle.h"
-#include "base/process/lazy_library.h"
+#include "platform/bundle.h"
+#include "platform/lazy_library.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
 
@@ -21,7 +21,7 @@
 namespace http {
 namespace {
 
-constinit base::LazyLibrary libcurl("libcurl.so.4", "libcurl4");
+constinit platform::LazyLibrary libcurl("libcurl.so.4", "libcurl4");
 RIPARIUM_LAZY_SYMBOLS(libcurl, curl_easy_cleanup, curl_easy_getinfo, curl_easy_init, curl_easy_pause,
                       curl_easy_setopt, curl_easy_strerror, curl_free, curl_global_init,
                       curl_multi_add_handle, curl_multi_cleanup, curl_multi_info_read, curl_multi_init,
@@ -181,7 +181,7 @@ private:
             set(CURLOPT_CAINFO, request_.ca_file.c_str());
             return set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
         }
-        if (const auto file = base::ca_file_for_bundle()) set(CURLOPT_CAINFO, file->c_str());
+        if (const auto file = platform::ca_file_for_bundle()) set(CURLOPT_CAINFO, file->c_str());
         if (const char* file = std::getenv("SSL_CERT_FILE"); file && *file) set(CURLOPT_CAINFO, file);
         if (const char* folder = std::getenv("SSL_CERT_DIR"); folder && *folder) set(CURLOPT_CAPATH, folder);
     }

@@ -1,1 +1,1 @@
-riparium_library(net OPTIMISE HEADERS asio LINKS riparium_crypto riparium_asio OpenSSL::SSL)
+riparium_library(net OPTIMISE HEADERS asio LINKS riparium_platform riparium_crypto riparium_asio OpenSSL::SSL)

@@ -4,7 +4,7 @@
 #include "base/log.h"
 #include "io/net/channel.h"
 #include "io/net/descriptor.h"
-#include "io/net/faults/blackhole.h"
+#include "platform/blackhole.h"
 #include "io/net/network_rules.h"
 
 #include <boost/asio/io_context.hpp>
@@ -151,7 +151,7 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
     if (!peer_is_in_cluster && block_by_security_groups(socket, endpoint_of(local), endpoint_of(remote)))
         return;
     if (!admit_connection(endpoint_of(remote), peer_is_in_cluster)) return;
-    if (blackholed) disable_blackhole(socket.native_handle());
+    if (blackholed) platform::disable_blackhole(socket.native_handle());
     socket.set_option(tcp::no_delay(true), gone);
     if (config.send_buffer > 0)
         socket.set_option(boost::asio::socket_base::send_buffer_size(config.send_buffer), gone);
@@ -231,7 +231,7 @@ void Listener::State::release_blocked() {
 
 void Listener::State::report_dropped_attempts(std::uint32_t dropped_before) {
     if (closed || !port_closed) return drop_check.cancel();
-    const std::uint32_t dropped = dropped_packets(acceptor.native_handle());
+    const std::uint32_t dropped = platform::dropped_packets(acceptor.native_handle());
     // The kernel does not tell who connected, but only local programs can reach a filtered socket.
     if (dropped != dropped_before && !cut_off && !paused)
         if (std::string missing =

@@ -1,6 +1,6 @@
 #include "io/net/peer_user.h"
 
-#include "base/process/helper_mark.h"
+#include "platform/helper_mark.h"
 #include "io/net/socket_endpoint.h"
 
 #include <algorithm>
@@ -96,12 +96,12 @@ PeerKind kind_of_process(int pid) {
     std::ifstream limits(proc_path(pid, "limits"));
     for (std::string line; std::getline(limits, line);) {
         if (!line.starts_with(prefix)) continue;
-        switch (static_cast<base::HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
-        case base::HelperKind::connect_worker:
+        switch (static_cast<platform::HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
+        case platform::HelperKind::connect_worker:
             return PeerKind::connect_worker;
-        case base::HelperKind::sql_server:
+        case platform::HelperKind::sql_server:
             return PeerKind::sql_server;
-        case base::HelperKind::function:
+        case platform::HelperKind::function:
             return PeerKind::function;
         }
         return PeerKind::owner;

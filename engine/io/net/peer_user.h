@@ -17,7 +17,7 @@ enum class PeerKind {
 };
 
 /// Identifies the client at `remote` of a connection that was accepted at `local`. A process is a helper if
-/// it has the mark of base/process/helper_mark.h, whichever Riparium process started it.
+/// it has the mark of platform/helper_mark.h, whichever Riparium process started it.
 /// The first call for a connection of the same user searches /proc, which takes milliseconds. Other calls
 /// make one kernel lookup. A client that has closed its socket is a stranger.
 PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);

@@ -40,7 +40,7 @@
 #include "kafka/node/observer.h"
 #include "kafka/node/refusals.h"
 #include "kafka/node/request.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <functional>
 #include <unordered_map>

@@ -1,1 +1,1 @@
-riparium_library(controller HEADERS session LINKS riparium_node)
+riparium_library(controller HEADERS session LINKS riparium_platform riparium_node)

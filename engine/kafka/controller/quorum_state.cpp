@@ -26,10 +26,10 @@ std::optional<std::int32_t> json_int32_field(const json::object& object, std::st
 
 } // namespace
 
-base::Result<std::optional<QuorumState>> read_quorum_state(storage::Disk& disk, const fs::path& folder) {
+base::Result<std::optional<QuorumState>> read_quorum_state(platform::Disk& disk, const fs::path& folder) {
     const fs::path path = folder / file_name;
     if (!disk.exists(path)) return std::optional<QuorumState>();
-    const auto content = storage::read_file(disk, path);
+    const auto content = platform::read_file(disk, path);
     if (!content) return content.error();
     boost::system::error_code error;
     const json::value parsed = json::parse(base::as_text(*content), error);
@@ -49,7 +49,7 @@ base::Result<std::optional<QuorumState>> read_quorum_state(storage::Disk& disk, 
     return std::optional(state);
 }
 
-base::Result<> write_quorum_state(storage::Disk& disk, const fs::path& folder, const QuorumState& state) {
+base::Result<> write_quorum_state(platform::Disk& disk, const fs::path& folder, const QuorumState& state) {
     json::array voters;
     for (const base::BrokerId voter : state.voters) voters.push_back(json::object{{"voterId", voter.value}});
     const json::object object{{"clusterId", ""},
@@ -60,7 +60,7 @@ base::Result<> write_quorum_state(storage::Disk& disk, const fs::path& folder, c
                               {"currentVoters", std::move(voters)},
                               {"data_version", 0}};
     if (const auto made = disk.make_folder(folder); !made) return made;
-    return storage::replace_file(disk, folder / file_name, base::as_bytes(json::serialize(object)), true);
+    return platform::replace_file(disk, folder / file_name, base::as_bytes(json::serialize(object)), true);
 }
 
 } // namespace controller

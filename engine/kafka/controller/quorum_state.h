@@ -4,7 +4,7 @@
 // epoch. Thread: the disk pool. Source: KIP-595.
 
 #include "base/types.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <optional>
 #include <vector>
@@ -23,10 +23,10 @@ struct QuorumState {
 
 /// Reads the file from `folder`, the metadata log's folder. Returns nullopt if it does not exist, and an
 /// error if it cannot be read or parsed.
-base::Result<std::optional<QuorumState>> read_quorum_state(storage::Disk& disk,
+base::Result<std::optional<QuorumState>> read_quorum_state(platform::Disk& disk,
                                                            const std::filesystem::path& folder);
 /// The file is durable when this returns.
-base::Result<> write_quorum_state(storage::Disk& disk, const std::filesystem::path& folder,
+base::Result<> write_quorum_state(platform::Disk& disk, const std::filesystem::path& folder,
                                   const QuorumState& state);
 
 } // namespace controller

@@ -1,6 +1,6 @@
 #include "kafka/node/disk_pool.h"
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 
 #include <algorithm>
 #include <pthread.h>
@@ -122,7 +122,7 @@ void DiskPool::run_delayed(DiskPool& parent, const std::shared_ptr<Share>& share
     const base::Duration delay = share->delay ? share->delay() : base::Duration{};
     const base::Instant now = std::chrono::steady_clock::now();
     if (delay.count() <= 0 || since + delay <= now ||
-        base::has_shutdown_reached(base::ShutdownStage::kill_clients))
+        platform::has_shutdown_reached(platform::ShutdownStage::kill_clients))
         return parent.run(std::move(job));
     parent.run_at(std::min(since + delay, now + delay_poll_interval),
                   [&parent, share, since, job = std::move(job)] { run_delayed(parent, share, since, job); });

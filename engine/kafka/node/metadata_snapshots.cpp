@@ -136,13 +136,13 @@ Result<> replay_snapshot(Buffer content, SnapshotId id, const MetadataLog::OnRec
     return {};
 }
 
-Result<> write_snapshot(storage::Disk& disk, const fs::path& folder, SnapshotId id, base::Bytes content) {
+Result<> write_snapshot(platform::Disk& disk, const fs::path& folder, SnapshotId id, base::Bytes content) {
     const fs::path path = folder / file_name(id);
     const fs::path part = fs::path(path).concat(".part");
     // The folder does not exist yet if the node has no log records.
     if (auto made = disk.make_folder(folder); !made) return made;
     {
-        auto file = disk.open(part, storage::OpenMode::truncate);
+        auto file = disk.open(part, platform::OpenMode::truncate);
         if (!file) return file.error();
         if (auto written = (*file)->pwritev(std::span(&content, 1), 0); !written) return written;
         if (auto synced = (*file)->fdatasync(); !synced) return synced;
@@ -187,7 +187,7 @@ fs::path SnapshotStore::path_of(SnapshotId id) const {
 }
 
 Result<Buffer> SnapshotStore::read(SnapshotId id) const {
-    auto content = storage::read_file(disk_, path_of(id), max_snapshot_file_bytes);
+    auto content = platform::read_file(disk_, path_of(id), max_snapshot_file_bytes);
     if (!content) return content.error();
     return Buffer::of(std::move(*content));
 }

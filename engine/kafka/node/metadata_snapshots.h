@@ -22,13 +22,13 @@ std::vector<base::Byte> encode_snapshot(const std::vector<metadata::RecordToWrit
 base::Result<> replay_snapshot(base::Buffer content, SnapshotId id, const MetadataLog::OnRecord& record);
 
 /// Writes the file atomically: to a temporary name, then sync and rename. Thread: the disk pool.
-base::Result<> write_snapshot(storage::Disk& disk, const std::filesystem::path& folder, SnapshotId id,
+base::Result<> write_snapshot(platform::Disk& disk, const std::filesystem::path& folder, SnapshotId id,
                               base::Bytes content);
 
 /// The snapshots in one folder.
 class SnapshotStore {
 public:
-    explicit SnapshotStore(storage::Disk& disk) : disk_(disk) {}
+    explicit SnapshotStore(platform::Disk& disk) : disk_(disk) {}
 
     /// Lists the snapshots and removes partly written ones. A missing folder counts as empty.
     base::Result<> open(std::filesystem::path folder);
@@ -48,7 +48,7 @@ public:
     storage::DiskWork forget_before(base::Offset end);
 
 private:
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     std::filesystem::path folder_;
     std::vector<SnapshotId> ids_; ///< ascending
 };

@@ -27,7 +27,7 @@ namespace remote_storage {
 class ObjectStore;
 }
 
-namespace storage {
+namespace platform {
 class Disk;
 }
 
@@ -95,7 +95,7 @@ struct Config {
 struct Services {
     net::Loop& loop;
     DiskPool& disk_pool;
-    storage::Disk& disk;
+    platform::Disk& disk;
     const base::Clock& clock;
     Observer& observer;
     net::Links* links = nullptr; ///< Null disables network faults.

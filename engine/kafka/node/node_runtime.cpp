@@ -1,6 +1,6 @@
 #include "kafka/node/node_runtime.h"
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 namespace node {
 

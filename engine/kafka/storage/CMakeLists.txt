@@ -1,1 +1,1 @@
-riparium_library(storage OPTIMISE LINKS riparium_records)
+riparium_library(storage OPTIMISE LINKS riparium_platform riparium_records)

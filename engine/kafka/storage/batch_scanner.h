@@ -4,7 +4,7 @@
 
 #include "kafka/records/batch.h"
 #include "kafka/records/control.h"
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 namespace storage {
 

@@ -2,7 +2,7 @@
 // The four checkpoint files of a log directory. Each holds one offset per partition, in Kafka's text format.
 // Any thread. Source: Apache Kafka's OffsetCheckpointFile.
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/topic_partition.h"
 
 #include "base/types.h"

@@ -8,7 +8,7 @@
 
 #include "kafka/records/batch.h"
 #include "kafka/storage/compaction/compaction.h"
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/epoch_cache.h"
 #include "kafka/storage/log_config.h"
 #include "kafka/storage/log_results.h"

@@ -1,7 +1,7 @@
 #pragma once
 // The options, results and disk pool jobs of Log (log.h). Sizes are bytes and times are Unix milliseconds.
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include "base/types.h"
 #include "base/uuid.h"

@@ -3,7 +3,7 @@
 // limit. Near the limit, the least recently used logs close their files and reopen them on demand. Thread:
 // the node's loop (or the disk pool before the loop starts).
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include <list>
 

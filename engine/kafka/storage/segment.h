@@ -3,7 +3,7 @@
 // offsets and order. Thread: the node's loop, but the File that it returns may be used on the disk pool.
 
 #include "kafka/storage/batch_scanner.h"
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/log_config.h"
 #include "kafka/storage/segment_index.h"
 

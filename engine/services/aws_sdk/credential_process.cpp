@@ -1,7 +1,7 @@
 #include "services/aws_sdk/credential_process.h"
 
 #include "base/json/members.h"
-#include "base/process/spawn.h"
+#include "platform/spawn.h"
 #include "kafka/iam/times.h"
 #include "services/aws_sdk/service_call.h"
 
@@ -35,7 +35,7 @@ base::Result<Credentials> parse_process_output(const std::string& text) {
 base::Result<Credentials> run_credential_process(const std::string& command, const std::stop_token& stop,
                                                  std::chrono::milliseconds timeout) {
     const auto result =
-        base::run_to_exit({{"/bin/sh", "-c", command}, base::current_environment(), {}},
+        platform::run_to_exit({{"/bin/sh", "-c", command}, platform::current_environment(), {}},
                           {.timeout = timeout, .is_cancelled = [&] { return stop.stop_requested(); }});
     if (result.failure.empty()) return parse_process_output(result.output);
     if (result.timed_out)

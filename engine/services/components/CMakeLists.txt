@@ -1,4 +1,4 @@
-riparium_library(components LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_crypto lazy_archive)
+riparium_library(components LINKS riparium_platform riparium_base PRIVATE_LINKS riparium_crypto lazy_archive)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS aws_emulator/requirements.txt aws_emulator/launcher.py
              aws_emulator/security_groups.py)

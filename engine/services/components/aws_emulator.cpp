@@ -1,9 +1,9 @@
 #include "services/components/aws_emulator.h"
 
 #include "base/crc32c.h"
-#include "base/process/descriptor.h"
-#include "base/process/helper_mark.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/descriptor.h"
+#include "platform/helper_mark.h"
+#include "platform/private_files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/embedded_files.h"
 #include "services/components/installer.h"
@@ -30,7 +30,7 @@ fs::path socket_path(const fs::path& folder, const std::string& name) {
     if (opened < 0) return folder / name;
     const auto [entry, is_new] = descriptors.emplace(folder, opened);
     if (!is_new)
-        ::dup3(base::Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
+        ::dup3(platform::Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
     return fmt::format("/proc/self/fd/{}/{}", entry->second, name);
 }
 
@@ -38,7 +38,7 @@ bool accepts_connections(const fs::path& path) {
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     path.native().copy(address.sun_path, sizeof address.sun_path - 1);
-    const base::Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    const platform::Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
     return ::connect(probe.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
 }
 
@@ -85,16 +85,16 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     const fs::path state = fs::absolute(options.state_folder, ignored), run = state / "run";
     fs::create_directories(state, ignored);
     for (const fs::path& folder : {state, run})
-        if (const auto made = storage::make_private_folder(folder); !made) return made.error();
+        if (const auto made = platform::make_private_folder(folder); !made) return made.error();
     // An unchanged file is not written again, so that the emulator starts on a full disk.
     for (const auto& [file, text] : {std::pair{"launcher.py", aws_emulator_launcher},
                                      {"security_groups.py", aws_emulator_security_groups}}) {
-        if (const auto old = storage::read_private_file(run / file); old && *old == text) continue;
-        if (const auto written = storage::write_private_file(run / file, text); !written)
+        if (const auto old = platform::read_private_file(run / file); old && *old == text) continue;
+        if (const auto written = platform::write_private_file(run / file, text); !written)
             return written.error();
     }
 
-    const auto python = storage::read_private_file(layout.python_file);
+    const auto python = platform::read_private_file(layout.python_file);
     const bool python_exists = python && ::access(python->c_str(), X_OK) == 0;
 
     // The name is new, so that the readiness check cannot reach the emulator of a Riparium that was killed.
@@ -103,7 +103,7 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     launch.socket = socket_path(run, name);
     launch.program.name = aws_emulator;
     launch.program.command = {
-        base::as_helper(base::HelperKind::function,
+        platform::as_helper(platform::HelperKind::function,
                         {python_exists ? *python : "python3", run / "launcher.py", layout.use_lock, name}),
         emulator_environment(options, layout, state), run};
     launch.program.is_ready = [path = launch.socket] { return accepts_connections(path); };

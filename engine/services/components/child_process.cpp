@@ -1,10 +1,10 @@
 #include "services/components/child_process.h"
 
-#include "services/components/process_group.h"
+#include "platform/process_group.h"
 
 namespace components {
 
-base::Result<ProcessResult> run_process(const base::CommandLine& command, std::string_view input,
+base::Result<ProcessResult> run_process(const platform::CommandLine& command, std::string_view input,
                                         base::Duration timeout, std::size_t max_output_bytes,
                                         const std::stop_token& stop) {
     constexpr std::size_t max_error_bytes = 64 << 10;
@@ -12,7 +12,7 @@ base::Result<ProcessResult> run_process(const base::CommandLine& command, std::s
     constexpr int killed = 128 + 9;
     const base::SystemClock clock;
     const base::Instant started = clock.now();
-    ProcessGroup group;
+    platform::ProcessGroup group;
     if (const auto running = group.start(command, {.input = input}); !running) return running.error();
     ProcessResult result;
     while (!stop.stop_requested()) {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "base/process/spawn.h"
+#include "platform/spawn.h"
 #include "base/result.h"
 
 #include <filesystem>
@@ -24,7 +24,7 @@ struct ProcessResult {
 
 /// Runs a program to its end, with `input` as its standard input. The program is killed after `timeout`.
 /// Its descendants are killed when it ends. Fails if it cannot be started or `stop` is requested.
-base::Result<ProcessResult> run_process(const base::CommandLine& command, std::string_view input,
+base::Result<ProcessResult> run_process(const platform::CommandLine& command, std::string_view input,
                                         base::Duration timeout, std::size_t max_output_bytes,
                                         const std::stop_token& stop);
 

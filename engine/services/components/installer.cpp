@@ -1,9 +1,9 @@
 #include "services/components/installer.h"
 
-#include "base/process/descriptor.h"
+#include "platform/descriptor.h"
 #include "base/text.h"
 #include "io/crypto/digest.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
 #include "services/components/jars/files.h"
@@ -35,9 +35,9 @@ print("%d.%d" % sys.version_info[:2])
 constexpr int python_too_old = 10, pip_missing = 11;
 
 /// Returns an empty descriptor and sets errno on failure. EWOULDBLOCK means that the lock is held.
-base::Descriptor try_lock(const fs::path& path) {
-    base::Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-    if (file && ::flock(file.get(), LOCK_EX | LOCK_NB) != 0) return base::Descriptor();
+platform::Descriptor try_lock(const fs::path& path) {
+    platform::Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+    if (file && ::flock(file.get(), LOCK_EX | LOCK_NB) != 0) return platform::Descriptor();
     return file;
 }
 
@@ -141,7 +141,7 @@ public:
 
 private:
     base::Result<> find_python() {
-        const auto result = run_process({{"python3", "-c", python_probe}, base::current_environment(), work_},
+        const auto result = run_process({{"python3", "-c", python_probe}, platform::current_environment(), work_},
                                         {}, std::chrono::minutes(1), 8192, stop_);
         if (result && result->exit_code == pip_missing)
             return install_error("Python has no pip. Install the package python3-pip and try again.");
@@ -158,7 +158,7 @@ private:
 
     base::Result<> pip(const std::string& purpose, std::string_view requirements,
                        const std::vector<std::string>& arguments) {
-        base::CommandLine command{{python_, "-m", "pip"}, base::current_environment(), work_};
+        platform::CommandLine command{{python_, "-m", "pip"}, platform::current_environment(), work_};
         command.arguments.insert(command.arguments.end(), arguments.begin(), arguments.end());
         command.arguments.insert(command.arguments.end(),
                                  {"--requirement", "/dev/stdin", "--require-hashes", "--only-binary",
@@ -177,9 +177,9 @@ private:
     }
 
     base::Result<> publish(const fs::path& staged) {
-        const auto written = storage::write_private_file(staged / layout_.python_file.filename(), python_);
+        const auto written = platform::write_private_file(staged / layout_.python_file.filename(), python_);
         if (!written) return written;
-        ::syncfs(base::Descriptor(::open(staged.c_str(), O_RDONLY | O_CLOEXEC)).get());
+        ::syncfs(platform::Descriptor(::open(staged.c_str(), O_RDONLY | O_CLOEXEC)).get());
         fs::remove_all(layout_.installation);
         fs::rename(staged, layout_.installation);
         std::error_code ignored;
@@ -240,11 +240,11 @@ base::Result<> with_install_lock(const Component& component, const fs::path& cac
     const base::Error cancelled =
         install_error("The installation was cancelled. Finished downloads are kept.");
     const CacheLayout layout(component, cache);
-    base::Descriptor lock;
+    platform::Descriptor lock;
     base::Result<> result;
     try {
         fs::create_directories(cache);
-        if (const auto made = storage::make_private_folder(cache); !made) return made;
+        if (const auto made = platform::make_private_folder(cache); !made) return made;
         while (!(lock = try_lock(layout.install_lock))) {
             if (errno != EWOULDBLOCK) return folder_error(cache, {errno, std::generic_category()});
             if (on_progress) on_progress({"Waiting for another installation", 0});
@@ -268,9 +268,9 @@ base::Result<> remove(const Component& component, const fs::path& cache) {
         if (errno != EWOULDBLOCK) return folder_error(cache, {errno, std::generic_category()});
         return install_error(fmt::format("Cannot remove {}: {}", component.name, reason));
     };
-    const base::Descriptor install_lock = try_lock(layout.install_lock);
+    const platform::Descriptor install_lock = try_lock(layout.install_lock);
     if (!install_lock) return refusal("it is being installed. Cancel the installation first.");
-    const base::Descriptor use_lock = try_lock(layout.use_lock);
+    const platform::Descriptor use_lock = try_lock(layout.use_lock);
     if (!use_lock) return refusal("it is running. Stop each Riparium process that uses it, then try again.");
     // The rename keeps an interrupted removal from looking like an installation.
     const fs::path removed = layout.root.string() + ".removed";

@@ -1,6 +1,6 @@
 #include "services/components/state_folder.h"
 
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/components/jars/files.h"
 
 #include <fcntl.h>
@@ -10,9 +10,9 @@
 namespace components {
 
 base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesystem::path& parent) {
-    if (const auto made = storage::make_private_folder(parent); !made) return made.error();
+    if (const auto made = platform::make_private_folder(parent); !made) return made.error();
     // This keeps other processes from deleting the new folder before it is locked.
-    const base::Descriptor parent_lock = open_locked(parent, O_RDONLY, LOCK_EX);
+    const platform::Descriptor parent_lock = open_locked(parent, O_RDONLY, LOCK_EX);
     for (std::error_code ignored; const auto& other : folder_entries(parent))
         if (open_locked(other, O_RDONLY, LOCK_EX | LOCK_NB)) remove_all(other, ignored);
     std::string name = parent / "XXXXXX";

@@ -1,7 +1,7 @@
 // A new private folder that lasts as long as this object. Any thread that may block.
 #pragma once
 
-#include "base/process/descriptor.h"
+#include "platform/descriptor.h"
 #include "base/result.h"
 
 #include <filesystem>
@@ -23,7 +23,7 @@ private:
     explicit StateFolder(std::filesystem::path path);
 
     const std::filesystem::path path_;
-    const base::Descriptor lock_; ///< Tells other processes that the folder is in use.
+    const platform::Descriptor lock_; ///< Tells other processes that the folder is in use.
 };
 
 } // namespace components

@@ -14,10 +14,10 @@
 #include "services/components/supervisor.h"
 
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "services/components/process_group.h"
+#include "platform/process_group.h"
 
 #include <atomic>
 #include <condition_variable>
@@ -41,7 +41,7 @@ base::Instant steady_now() {
 
 /// A program also stops if the shutdown of this process hangs before it asks, so that none is left behind.
 bool should_stop_program(const std::stop_token& stop) {
-    return stop.stop_requested() || base::has_shutdown_reached(base::ShutdownStage::kill_clients);
+    return stop.stop_requested() || platform::has_shutdown_reached(platform::ShutdownStage::kill_clients);
 }
 
 } // namespace
@@ -81,7 +81,7 @@ struct Supervisor::State {
 
     /// Returns why the program ended.
     std::string run_once(const std::stop_token& stop) {
-        ProcessGroup group;
+        platform::ProcessGroup group;
         const base::Duration orphan_timeout = program.kill_with_parent ? 0s : program.stop_timeout;
         const std::string input = program.prepare_start ? program.prepare_start() : "";
         const auto started =
@@ -113,10 +113,10 @@ struct Supervisor::State {
     }
 
     /// Returns the exit code, or nothing if `stop` is requested first.
-    std::optional<int> monitor(ProcessGroup& group, const std::stop_token& stop) {
+    std::optional<int> monitor(platform::ProcessGroup& group, const std::stop_token& stop) {
         const base::Instant ready = steady_now();
         base::Instant sampled = ready;
-        ResourceUsage usage = group.usage();
+        platform::ResourceUsage usage = group.usage();
         last_line.clear();
         publish(ProcessState::running, group.pid(), usage.resident_bytes);
         while (!should_stop_program(stop)) {
@@ -132,12 +132,12 @@ struct Supervisor::State {
         return {};
     }
 
-    void shut_down(ProcessGroup& group) {
+    void shut_down(platform::ProcessGroup& group) {
         const auto last_stage =
-            program.kill_with_parent ? base::ShutdownStage::kill_clients : base::ShutdownStage::kill_helpers;
+            program.kill_with_parent ? platform::ShutdownStage::kill_clients : platform::ShutdownStage::kill_helpers;
         if (!kill_requested) group.terminate();
         for (const auto deadline = steady_now() + program.stop_timeout;
-             !kill_requested && steady_now() < deadline && !base::has_shutdown_reached(last_stage);)
+             !kill_requested && steady_now() < deadline && !platform::has_shutdown_reached(last_stage);)
             if (poll(group, 20ms)) return;
         if (!kill_requested)
             base::log::warn(
@@ -146,7 +146,7 @@ struct Supervisor::State {
                 program.name);
     }
 
-    std::optional<int> poll(ProcessGroup& group, base::Duration timeout) {
+    std::optional<int> poll(platform::ProcessGroup& group, base::Duration timeout) {
         auto exit_code = group.poll(timeout, partial_line, partial_line);
         if (!exit_code && program.has_failed && program.has_failed()) exit_code = 1;
         std::string_view rest = partial_line;

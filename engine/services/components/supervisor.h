@@ -12,7 +12,7 @@ namespace components {
 
 struct SupervisedProgram {
     std::string name; ///< For logs and messages.
-    base::CommandLine command;
+    platform::CommandLine command;
     /// The readiness check. It runs on the supervisor's thread and may block briefly.
     std::function<bool()> is_ready;
     base::Duration start_timeout = std::chrono::seconds(60);

@@ -1,7 +1,7 @@
 #include "services/monitoring/actions.h"
 
-#include "base/process/shutdown.h"
-#include "base/process/spawn.h"
+#include "platform/shutdown.h"
+#include "platform/spawn.h"
 #include "io/http/client.h"
 
 #include <algorithm>
@@ -17,10 +17,10 @@ namespace {
 constexpr auto action_timeout = std::chrono::seconds(5);
 
 base::Result<> run_command(const std::string& command, const std::string& message) {
-    base::CommandLine shell{{"/bin/sh", "-c", command}, base::current_environment(), {}};
+    platform::CommandLine shell{{"/bin/sh", "-c", command}, platform::current_environment(), {}};
     shell.environment["RIPARIUM_ALARM"] = message;
-    const auto is_quitting = [] { return base::has_shutdown_reached(base::ShutdownStage::kill_helpers); };
-    auto result = base::run_to_exit(
+    const auto is_quitting = [] { return platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers); };
+    auto result = platform::run_to_exit(
         shell, {.timeout = action_timeout, .captures_output = false, .is_cancelled = is_quitting});
     if (result.failure.empty()) return {};
     if (result.timed_out)

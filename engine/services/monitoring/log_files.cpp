@@ -32,7 +32,7 @@ api::StoredBatch batch_at(const storage::BatchScanner& scanner) {
 
 } // namespace
 
-base::Result<> read_batches(const std::shared_ptr<storage::File>& file, std::int64_t from, std::int64_t size,
+base::Result<> read_batches(const std::shared_ptr<platform::File>& file, std::int64_t from, std::int64_t size,
                             api::LogFilesResponse& response) {
     using Scanner = storage::BatchScanner;
     constexpr std::int64_t max_read_bytes = 32 << 20;
@@ -67,13 +67,13 @@ void add_index_entries(base::Bytes offsets, base::Bytes times, api::LogFilesResp
             base::load_be<std::int64_t>(&times[at]));
 }
 
-base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const std::filesystem::path& folder,
+base::Result<api::LogFilesResponse> read_log_files(platform::Disk& disk, const std::filesystem::path& folder,
                                                    const api::ReadLogFiles& request) {
     api::LogFilesResponse response{folder.string()};
     if (!disk.exists(folder)) return response;
     const auto entries = disk.list_with_sizes(folder, ".log");
     if (!entries) return entries.error();
-    for (const storage::DirectoryEntry& entry : *entries)
+    for (const platform::DirectoryEntry& entry : *entries)
         if (entry.name.ends_with(".log"))
             response.segments.push_back(
                 {std::atoll(entry.name.c_str()), static_cast<std::int64_t>(entry.size), entry.modified_ms});
@@ -84,7 +84,7 @@ base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const st
         requested == response.segments.end() ? response.segments.back() : *requested;
     response.segment = segment.base_offset;
     const std::string stem = folder / fmt::format("{:020}", segment.base_offset);
-    const auto file = disk.open(stem + ".log", storage::OpenMode::read);
+    const auto file = disk.open(stem + ".log", platform::OpenMode::read);
     if (!file) return file.error();
 
     const std::int64_t from = segment.base_offset == request.segment
@@ -92,8 +92,8 @@ base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const st
                                   : 0;
     if (const auto read = read_batches(*file, from, segment.size, response); !read) return read.error();
     if (response.batches.empty()) return response;
-    const auto offsets = storage::read_file(disk, stem + ".index"),
-               times = storage::read_file(disk, stem + ".timeindex");
+    const auto offsets = platform::read_file(disk, stem + ".index"),
+               times = platform::read_file(disk, stem + ".timeindex");
     add_index_entries(offsets ? base::Bytes(*offsets) : base::Bytes(),
                       times ? base::Bytes(*times) : base::Bytes(), response);
     return response;

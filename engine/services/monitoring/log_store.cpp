@@ -3,7 +3,7 @@
 #include "base/enum_names.h"
 #include "base/text.h"
 #include "kafka/records/codec.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
 #include <fmt/chrono.h>
 
@@ -86,7 +86,7 @@ base::Result<> LogStore::deliver(api::LogKind kind, const std::filesystem::path&
         content += fmt::format("[{:%Y-%m-%d %H:%M:%S},{:03}] {} {} ({})\n", time, line.time_ms % 1000,
                                base::name_of_enum(levels, line.level), line.text, line.category);
     }
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto root = folder / "AWSLogs/000000000000" /
                       (of_broker ? "KafkaBrokerLogs" : "KafkaAuthorizerLogs") / cluster_key(cluster_arn);
     if (const auto made = disk.make_folder(root); !made) return made;
@@ -95,7 +95,7 @@ base::Result<> LogStore::deliver(api::LogKind kind, const std::filesystem::path&
         records::compress(records::Codec::gzip, records::default_level(records::Codec::gzip),
                           base::as_bytes(file.second), packed);
         if (const auto made = disk.make_folder(root / key.first); !made) return made;
-        if (const auto written = storage::replace_file(disk, root / key.first / file.first, packed, true);
+        if (const auto written = platform::replace_file(disk, root / key.first / file.first, packed, true);
             !written)
             return written;
     }

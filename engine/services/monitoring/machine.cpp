@@ -5,7 +5,7 @@
 
 namespace monitoring {
 
-metrics::MachineStats read_machine_stats(storage::Disk& disk, const std::filesystem::path& folder) {
+metrics::MachineStats read_machine_stats(platform::Disk& disk, const std::filesystem::path& folder) {
     metrics::MachineStats it;
     const std::pair<std::string_view, std::int64_t*> wanted[] = {
         {"MemTotal:", &it.total},    {"MemFree:", &it.free},  {"MemAvailable:", &it.available},

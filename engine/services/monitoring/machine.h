@@ -1,12 +1,12 @@
 // Reads memory and disk usage from Linux. Any thread.
 #pragma once
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 #include "metrics/metrics_aggregator.h"
 
 namespace monitoring {
 
 /// `folder` selects the file system. Values that cannot be read are 0.
-metrics::MachineStats read_machine_stats(storage::Disk& disk, const std::filesystem::path& folder);
+metrics::MachineStats read_machine_stats(platform::Disk& disk, const std::filesystem::path& folder);
 
 } // namespace monitoring

@@ -19,7 +19,7 @@ class Monitor {
 public:
     /// The monitor's dependencies on the cluster, called on the `watch` thread.
     struct Cluster {
-        storage::Disk& disk;
+        platform::Disk& disk;
         const base::Clock& clock;
         std::function<metrics::ClusterSnapshot()> snapshot;
         capture::TopicNames topic_names;

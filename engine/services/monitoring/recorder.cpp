@@ -1,6 +1,6 @@
 #include "services/monitoring/recorder.h"
 
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
@@ -273,7 +273,7 @@ base::Result<> Recorder::load_settings() {
         api::MonitoringSettings{.alarms = metrics::recommended_alarms()};
     if (!run_.folder.empty() && cluster_.disk.exists(file)) {
         // The file must be private: it names commands to run, and webhook URLs are secrets.
-        const auto text = storage::read_private_file(file);
+        const auto text = platform::read_private_file(file);
         read = text ? metrics::parse_settings(*text) : text.error();
         if (text && !read)
             read = base::Error(read.error(), fmt::format("{}: {} Fix or delete the file.", file.string(),
@@ -305,7 +305,7 @@ api::ResponseBody
 Recorder::change_settings(const std::function<std::string(api::MonitoringSettings&)>& change) {
     if (run_.folder.empty() || !cluster_.disk.exists(run_.folder))
         return refused("The cluster has no data folder yet: start it first.");
-    std::optional<storage::DirectoryLock> lock;
+    std::optional<platform::DirectoryLock> lock;
     if (run_.shared) lock.emplace(run_.folder);
     if (const auto loaded = load_settings(); !loaded) return api::Failed(loaded.error());
     api::MonitoringSettings wanted = settings_;
@@ -313,7 +313,7 @@ Recorder::change_settings(const std::function<std::string(api::MonitoringSetting
     const std::string text = metrics::print_settings(wanted);
     if (text.size() > 512 << 10) return refused("The alarm definitions exceed the limit of 512 KiB.");
     if (const auto again = metrics::parse_settings(text); !again) return api::Failed(again.error());
-    if (const auto written = storage::write_private_file(run_.folder / settings_name, text); !written)
+    if (const auto written = platform::write_private_file(run_.folder / settings_name, text); !written)
         return api::Failed(written.error());
     apply(std::move(wanted));
     return api::Done{};

@@ -4,7 +4,7 @@
 
 #include "api/events/events.h"
 #include "api/rows/approvals.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 #include "metrics/alarms.h"
 #include "services/monitoring/actions.h"
 #include "services/monitoring/alarm_status_store.h"
@@ -30,7 +30,7 @@ api::LatestResponse latest_response(std::int64_t time_s, const std::vector<api::
 class Recorder {
 public:
     struct Cluster {
-        storage::Disk& disk;
+        platform::Disk& disk;
         const base::Clock& clock;
         std::function<void(api::EventBody)> event;
         std::function<void(api::MonitoringRow)> show;

@@ -1,7 +1,7 @@
 #include "services/workload/kafka_handle.h"
 
 #include "base/clock.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "io/net/peer_user.h"
 
 #include <array>
@@ -55,7 +55,7 @@ KafkaHandle::KafkaHandle(Connection connection, Callbacks callbacks)
 KafkaHandle::~KafkaHandle() {
     if (!get()) return;
     state_->callbacks = {};
-    base::run_or_abandon(std::chrono::seconds(1), [state = state_.release()] { delete state; });
+    platform::run_or_abandon(std::chrono::seconds(1), [state = state_.release()] { delete state; });
 }
 
 base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std::string> properties) {

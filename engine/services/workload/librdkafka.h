@@ -1,13 +1,13 @@
 #pragma once
 // The functions of librdkafka that this folder calls. KafkaHandle::open() loads the library. Any thread.
 
-#include "base/process/lazy_library.h"
+#include "platform/lazy_library.h"
 
 #include <librdkafka/rdkafka.h>
 
 namespace workload {
 
-inline constinit base::LazyLibrary librdkafka("librdkafka.so.1", "librdkafka1");
+inline constinit platform::LazyLibrary librdkafka("librdkafka.so.1", "librdkafka1");
 RIPARIUM_LAZY_SYMBOLS(librdkafka, rd_kafka_conf_destroy, rd_kafka_conf_enable_sasl_queue, rd_kafka_conf_new,
                       rd_kafka_conf_set, rd_kafka_conf_set_connect_cb, rd_kafka_conf_set_dr_msg_cb,
                       rd_kafka_conf_set_error_cb, rd_kafka_conf_set_log_cb,

@@ -1,8 +1,8 @@
 #include "services/workload/load_generators.h"
 
 #include "api/commands/schema_conversions.h"
-#include "base/niceness.h"
-#include "base/process/shutdown.h"
+#include "platform/thread.h"
+#include "platform/shutdown.h"
 #include "services/workload/consumer.h"
 #include "services/workload/producer.h"
 
@@ -61,7 +61,7 @@ struct LoadGenerators::LoadGenerator {
           }) {}
     ~LoadGenerator() {
         control.set_desired_state(DesiredState::kill);
-        const auto step = base::shutdown_step("the load generator " + row.name);
+        const auto step = platform::shutdown_step("the load generator " + row.name);
         if (thread.joinable()) thread.join();
     }
 
@@ -140,7 +140,7 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     LoadGenerator& one = *generator;
     one.encoder = std::move(encoder);
     one.thread = std::thread([this, &one] {
-        base::set_niceness(niceness_);
+        platform::set_niceness(niceness_);
         const GeneratorContext context{one.control, one.report, audit_, target_};
         if (const auto* producer = std::get_if<api::ProducerPlan>(&one.row.plan))
             Producer(*producer, context, one.encoder.get()).run();

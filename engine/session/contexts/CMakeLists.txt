@@ -1,1 +1,1 @@
-riparium_library(contexts HEADERS session LINKS riparium_client riparium_aws_sdk riparium_http riparium_storage riparium_api)
+riparium_library(contexts HEADERS session LINKS riparium_platform riparium_client riparium_aws_sdk riparium_http riparium_api)

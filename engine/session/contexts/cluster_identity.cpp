@@ -1,7 +1,7 @@
 #include "session/contexts/cluster_identity.h"
 
 #include "base/text.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/files.h"
 
@@ -49,8 +49,8 @@ base::Result<> write_cluster_id(const std::filesystem::path& file, const api::Co
                                 const ClusterIdRecord& record) {
     std::error_code ignored; // make_private_folder() reports the failure.
     std::filesystem::create_directories(file.parent_path().parent_path(), ignored);
-    if (const auto made = storage::make_private_folder(file.parent_path()); !made) return made;
-    return storage::write_private_file(
+    if (const auto made = platform::make_private_folder(file.parent_path()); !made) return made;
+    return platform::write_private_file(
         file, fmt::format("{}\n{}\n{}\n", context.bootstrap_servers, record.accepted, record.refused));
 }
 

@@ -6,7 +6,7 @@
 #include "base/log.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/contexts/client_settings.h"
 #include "session/contexts/files.h"
 #include "session/contexts/properties_file.h"
@@ -76,7 +76,7 @@ base::Result<> create_private_folder(const fs::path& folder) {
             "Contexts cannot be saved, because there is no home folder. Set XDG_CONFIG_HOME.");
     std::error_code ignored; // make_private_folder() reports the failure.
     fs::create_directories(folder.parent_path(), ignored);
-    return storage::make_private_folder(folder);
+    return platform::make_private_folder(folder);
 }
 
 fs::path context_path(const fs::path& folder, const std::string& name) {
@@ -130,7 +130,7 @@ base::Result<ContextFile> read_context_file(const fs::path& folder, const std::s
 base::Result<api::ClientProperties> read_secrets(const fs::path& folder, const SecretsRef& secrets) {
     if (secrets.id.empty()) return api::ClientProperties();
     const auto text = secrets.keyring_items > 0 ? load_from_keyring(secrets.id, secrets.keyring_items)
-                                                : storage::read_private_file(secrets_path(folder, secrets));
+                                                : platform::read_private_file(secrets_path(folder, secrets));
     if (!text) return text.error();
     const auto json = base::parse_object(*text);
     SecretsFile file;
@@ -161,8 +161,8 @@ base::Result<SecretsRef> write_secrets(const fs::path& folder, const std::string
         secrets.keyring_items = *items;
         return secrets;
     }
-    auto written = storage::make_private_folder(folder / "secrets");
-    if (written) written = storage::write_private_file(secrets_path(folder, secrets), *text);
+    auto written = platform::make_private_folder(folder / "secrets");
+    if (written) written = platform::write_private_file(secrets_path(folder, secrets), *text);
     if (!written) return written.error();
     return secrets;
 }
@@ -291,7 +291,7 @@ base::Result<> ContextStore::save(const api::Context& context) const {
     if (const auto valid = check_saveable(context); !valid) return valid;
     if (const auto made = create_private_folder(folder_); !made) return made;
     (void)create_private_folder(state_folder(context.name).parent_path()); // Its user reports a failure.
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto previous = read_context_file(folder_, context.name);
     ContextFile file;
     file.context = context;
@@ -306,7 +306,7 @@ base::Result<> ContextStore::save(const api::Context& context) const {
         if (!kept) delete_secrets(folder_, file.secrets);
         return text.error();
     }
-    const auto written = storage::write_private_file(context_path(folder_, context.name), *text);
+    const auto written = platform::write_private_file(context_path(folder_, context.name), *text);
     if (kept) return written;
     // The file may have been replaced even if syncing it failed.
     const auto saved = read_context_file(folder_, context.name);
@@ -319,7 +319,7 @@ base::Result<> ContextStore::save(const api::Context& context) const {
 
 base::Result<> ContextStore::remove(const std::string& name) const {
     if (const auto exists = require_context(folder_, name); !exists) return exists;
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto file = read_context_file(folder_, name);
     std::error_code error;
     if (const auto in_use = current(); in_use && *in_use == name) fs::remove(folder_ / "current", error);
@@ -349,10 +349,10 @@ base::Result<std::string> ContextStore::current() const {
 
 base::Result<> ContextStore::set_current(const std::string& name) const {
     if (const auto made = create_private_folder(folder_); !made) return made;
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     if (!name.empty())
         if (const auto exists = require_context(folder_, name); !exists) return exists;
-    return storage::write_private_file(folder_ / "current", name + '\n');
+    return platform::write_private_file(folder_ / "current", name + '\n');
 }
 
 fs::path ContextStore::state_folder(const std::string& name) const {

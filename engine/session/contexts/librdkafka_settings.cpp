@@ -1,6 +1,6 @@
 #include "session/contexts/librdkafka_settings.h"
 
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/client_settings.h"
 #include "session/contexts/tls_material.h"
@@ -44,7 +44,7 @@ base::Result<LibrdkafkaConnection> librdkafka_settings(const api::Context& conte
         const auto pem = load_tls_material(*tls);
         if (!pem) return pem.error();
         set("ssl.ca.pem", pem->authorities);
-        if (pem->authorities.empty()) set("ssl.ca.location", base::ca_file_for_bundle().value_or(""));
+        if (pem->authorities.empty()) set("ssl.ca.location", platform::ca_file_for_bundle().value_or(""));
         set("ssl.certificate.pem", pem->certificates);
         set("ssl.key.pem", pem->key);
         set("ssl.endpoint.identification.algorithm", tls->verify_hostname ? "https" : "none");

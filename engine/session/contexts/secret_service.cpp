@@ -2,7 +2,7 @@
 
 #include "base/base64.h"
 #include "base/clock.h"
-#include "base/process/spawn.h"
+#include "platform/spawn.h"
 #include "base/text.h"
 #include "session/contexts/files.h"
 
@@ -28,7 +28,7 @@ struct ToolResult {
 
 ToolResult run_secret_tool(std::vector<std::string> words, std::string_view input, base::Duration timeout) {
     words.insert(words.begin(), "secret-tool");
-    const auto result = base::run_to_exit({std::move(words), base::current_environment(), {}},
+    const auto result = platform::run_to_exit({std::move(words), platform::current_environment(), {}},
                                           {.timeout = timeout, .input = input, .has_own_group = false});
     if (result.start_error == ENOENT)
         return {false, "", "secret-tool is not installed (package libsecret-tools)"};

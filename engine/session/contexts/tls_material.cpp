@@ -1,6 +1,6 @@
 #include "session/contexts/tls_material.h"
 
-#include "base/process/shell.h"
+#include "base/shell.h"
 #include "io/crypto/key_stores.h"
 #include "session/contexts/files.h"
 

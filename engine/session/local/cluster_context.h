@@ -4,7 +4,7 @@
 
 #include "io/net/liveness_clock.h"
 #include "io/net/network_rules.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/cluster_service.h"
 #include "session/local/cluster_state_aggregator.h"
 #include "session/local/data_dir.h"
@@ -50,7 +50,7 @@ struct ClusterContext {
     api::ClusterLayout layout;
     EmbeddedOptions options;
     base::SystemClock clock;
-    storage::PosixDisk posix_disk;
+    platform::PosixDisk posix_disk;
     EncryptedDisk encrypted_disk{posix_disk}; ///< Passes data through until the cluster is unlocked.
     storage::FaultDisk fault_disk{encrypted_disk};
     DataDir data_dir{fault_disk, options.data_dir};

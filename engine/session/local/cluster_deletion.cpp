@@ -1,8 +1,8 @@
 #include "session/local/cluster_deletion.h"
 
 #include "base/extensions.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
@@ -61,7 +61,7 @@ bool is_own_account(const fs::path& folder) {
     return link && is_real_folder(folder) && fs::equivalent(base::text_at(*link, "account"), folder, error) &&
            fs::exists(folder / "profiles", error) && read_account_store(folder) &&
            (!fs::exists(folder / "clusters", error) || fs::is_empty(folder / "clusters", error)) &&
-           storage::PosixDisk().lock(folder / ".lock");
+           platform::PosixDisk().lock(folder / ".lock");
 }
 
 /// The user may have chosen a data folder that holds other files too, so only known names are deleted.
@@ -134,7 +134,7 @@ base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::
 base::Result<> delete_or_note_remote_segments(const fs::path& data_dir) {
     const auto deleted = delete_remote_segments_of(data_dir);
     if (deleted) return {};
-    return storage::write_private_file(data_dir / "remote-segments-not-deleted.txt",
+    return platform::write_private_file(data_dir / "remote-segments-not-deleted.txt",
                                        deleted.error().detail + '\n');
 }
 
@@ -176,7 +176,7 @@ base::Result<std::vector<std::string>> delete_entries(const fs::path& data_dir, 
 
 /// A cluster that has never started has no node list, but it may have keys or certificates.
 bool holds_cluster(const fs::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto has_file = [&](const char* name) {
         std::error_code error;
         return is_regular_file(fs::symlink_status(data_dir / name, error));
@@ -202,7 +202,7 @@ delete_cluster_files(const fs::path& document, const fs::path& data_dir, const A
                            fmt::format("{} is not a valid cluster file, so nothing was deleted. Delete the "
                                        "cluster without its cluster file.",
                                        document.string()));
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const bool has_folder = fs::exists(folder, error), is_cluster = has_folder && holds_cluster(folder);
     // The first start locks the folder before it writes anything else.
     const bool locks = is_cluster || (has_folder && disk.exists(folder / ".lock"));

@@ -1,6 +1,6 @@
 #include "session/local/data_dir.h"
 
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
@@ -19,7 +19,7 @@ namespace {
 constexpr const char* meta_file = "meta.properties";
 }
 
-DataDir::DataDir(storage::Disk& disk, fs::path wanted)
+DataDir::DataDir(platform::Disk& disk, fs::path wanted)
     : disk_(disk), path_(std::move(wanted)), temporary_(path_.empty()) {}
 
 base::Result<> DataDir::prepare() {
@@ -36,7 +36,7 @@ base::Result<> DataDir::prepare() {
     const fs::path absolute = fs::absolute(path_, error);
     if (!error) path_ = absolute;
     const auto made = disk_.make_folder(path_);
-    if (made) storage::restrict_to_owner(path_);
+    if (made) platform::restrict_to_owner(path_);
     return made;
 }
 
@@ -67,7 +67,7 @@ base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {
     for (const auto& entry : *entries) {
         const fs::path file = path_ / entry.name / meta_file;
         if (!entry.directory || !disk_.exists(file)) continue;
-        const auto content = storage::read_file(disk_, file);
+        const auto content = platform::read_file(disk_, file);
         if (!content) return content.error();
         const std::string_view text = base::as_text(*content);
         constexpr std::string_view key = "cluster.id=";
@@ -129,7 +129,7 @@ base::Result<std::size_t> DataDir::controllers() const {
 
 void DataDir::remove_if_temporary() {
     if (!temporary_ || path_.empty()) return;
-    (void)storage::remove_tree(disk_, path_);
+    (void)platform::remove_tree(disk_, path_);
     path_.clear();
 }
 

@@ -4,7 +4,7 @@
 
 #include "base/result.h"
 #include "base/uuid.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <filesystem>
 #include <memory>
@@ -15,15 +15,15 @@ namespace local {
 /// Exclusive use of a cluster's folder for as long as the object lives. Every operation that changes the
 /// folder of a stopped cluster holds one, and so does a running cluster.
 struct DataDirLock {
-    std::unique_ptr<storage::Lock> folder;
+    std::unique_ptr<platform::Lock> folder;
     /// The locks of the log directories. A starting cluster releases them so that its nodes can take them.
-    std::vector<std::unique_ptr<storage::Lock>> nodes;
+    std::vector<std::unique_ptr<platform::Lock>> nodes;
 };
 
 class DataDir {
 public:
     /// An empty `wanted` selects a new temporary folder.
-    DataDir(storage::Disk& disk, std::filesystem::path wanted);
+    DataDir(platform::Disk& disk, std::filesystem::path wanted);
 
     /// Creates the folder if it is missing.
     base::Result<> prepare();
@@ -48,7 +48,7 @@ private:
     bool had_metadata() const;
     std::size_t controller_folders() const;
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     std::filesystem::path path_;
     bool temporary_;
 };

@@ -1,8 +1,8 @@
 #include "session/local/event_history_file.h"
 
 #include "base/log.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 
 #include <utility>
 
@@ -11,8 +11,8 @@ namespace local {
 namespace {
 
 base::Result<> append_to_history_file(const std::filesystem::path& path, std::string_view bytes) {
-    storage::PosixDisk disk;
-    const auto file = disk.open(path, storage::OpenMode::read_write);
+    platform::PosixDisk disk;
+    const auto file = disk.open(path, platform::OpenMode::read_write);
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
@@ -27,8 +27,8 @@ EventHistory EventHistoryFile::load(const std::filesystem::path& data_dir, std::
     // Opening a FIFO would block, and a symbolic link could name any file.
     std::error_code error;
     if (data_dir.empty() || !is_regular_file(std::filesystem::symlink_status(path, error))) return {};
-    storage::PosixDisk disk;
-    const auto content = storage::read_file(disk, path, max_bytes);
+    platform::PosixDisk disk;
+    const auto content = platform::read_file(disk, path, max_bytes);
     return content ? EventHistory::parse(base::as_text(*content), now_ms) : EventHistory();
 }
 
@@ -56,7 +56,7 @@ void EventHistoryFile::flush() {
     // A failed append may have left a partial entry, and nothing after that could be read.
     if (bytes.empty() || (failed_ && !replaces)) return;
     const auto written =
-        replaces ? storage::write_private_file(path_, bytes) : append_to_history_file(path_, bytes);
+        replaces ? platform::write_private_file(path_, bytes) : append_to_history_file(path_, bytes);
     if (!failed_.exchange(!written) && !written)
         base::log::warn("cluster", "The event history is not being saved: {}", written.error().detail);
 }

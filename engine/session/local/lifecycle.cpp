@@ -1,7 +1,7 @@
 #include "session/local/lifecycle.h"
 
 #include "base/log.h"
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 #include "base/rng.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/replaced_quotas.h"
@@ -244,7 +244,7 @@ void Lifecycle::stop() {
 void Lifecycle::tear_down() {
     if (!cluster_.fleet) return finish_stop();
     tick_timer_.cancel();
-    stop_step_ = base::shutdown_step("the Connect workers and SQL servers of " + cluster_.row.name);
+    stop_step_ = platform::shutdown_step("the Connect workers and SQL servers of " + cluster_.row.name);
     const auto draining = std::make_shared<std::size_t>(cluster_.services.size());
     for (ClusterService* service : reversed(cluster_.services))
         service->drain([this, draining] {
@@ -253,12 +253,12 @@ void Lifecycle::tear_down() {
 }
 
 void Lifecycle::stop_nodes() {
-    stop_step_ = base::shutdown_step("the services of " + cluster_.row.name);
+    stop_step_ = platform::shutdown_step("the services of " + cluster_.row.name);
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopping();
     cluster_.waits.close();
     for (ClusterService* service : reversed(cluster_.services)) service->stop();
     stop_step_ =
-        base::shutdown_step("the brokers and controllers of " + cluster_.row.name + " to close their logs");
+        platform::shutdown_step("the brokers and controllers of " + cluster_.row.name + " to close their logs");
     // Destroy the fleet in a later loop iteration, because its last node's callback is still on the stack.
     cluster_.fleet->stop([this] { cluster_.control.post([this] { finish_stop(); }); });
 }

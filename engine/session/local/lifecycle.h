@@ -59,7 +59,7 @@ private:
     bool step_in_progress_ = false;
     bool retrying_ = false; ///< After the teardown, the start is repeated with other addresses.
     bool findings_reported_ = false;
-    std::shared_ptr<const void> stop_step_; ///< From base::shutdown_step().
+    std::shared_ptr<const void> stop_step_; ///< From platform::shutdown_step().
     net::Timer tick_timer_;
 };
 

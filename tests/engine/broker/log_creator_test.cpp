@@ -4,7 +4,7 @@
 #include "kafka/node/disk_pool.h"
 #include "kafka/records/builder.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -32,7 +32,7 @@ base::Buffer batch(std::int32_t epoch = -1) {
 struct LogCreatorFixture {
     QTemporaryDir temporary;
     std::filesystem::path folder = temporary.filePath("data").toStdString();
-    storage::PosixDisk posix;
+    platform::PosixDisk posix;
     storage::FaultDisk disk{posix};
     base::ManualClock clock;
     base::Rng rng{1};
@@ -90,7 +90,7 @@ struct LogCreatorFixture {
     std::map<std::string, std::string> files_of(const Partition& partition) {
         std::map<std::string, std::string> files;
         for (const auto& entry : std::filesystem::directory_iterator(dir->folder_of(partition.name()))) {
-            const auto content = storage::read_file(disk, entry.path(), 4096);
+            const auto content = platform::read_file(disk, entry.path(), 4096);
             files[entry.path().filename().string()] = base::as_text(*content);
         }
         return files;

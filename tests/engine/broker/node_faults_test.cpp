@@ -5,7 +5,7 @@
 #include "kafka/controller/controller.h"
 #include "kafka/node/disk_pool.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "kafka/wire/messages/metadata.h"
 #include "support/process_range.h"
 #include "support/scripted_broker.h"
@@ -139,7 +139,7 @@ public:
     base::SystemClock clock;
     StateObserver observer;
     net::Links links;
-    storage::PosixDisk real;
+    platform::PosixDisk real;
     storage::FaultDisk disk{real};
     net::Loop loop{"loop-0"};
     std::unique_ptr<node::DiskPool> pool = std::make_unique<node::DiskPool>();

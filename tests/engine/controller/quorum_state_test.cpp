@@ -1,5 +1,5 @@
 #include "kafka/controller/quorum_state.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -11,7 +11,7 @@ private slots:
     void quorum_state_round_trips() {
         QTemporaryDir dir;
         const std::filesystem::path folder = dir.path().toStdString();
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         QVERIFY(!(*controller::read_quorum_state(disk, folder)).has_value());
         QVERIFY(controller::write_quorum_state(
                     disk, folder,
@@ -26,7 +26,7 @@ private slots:
     void a_malformed_file_is_an_error_not_a_fresh_start() {
         QTemporaryDir dir;
         const std::filesystem::path folder = dir.path().toStdString();
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         for (const char* content : {"", "[", "[]", R"({"leaderEpoch": "x"})"}) {
             std::ofstream(folder / "quorum-state") << content;
             const auto state = controller::read_quorum_state(disk, folder);

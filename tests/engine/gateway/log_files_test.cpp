@@ -1,5 +1,5 @@
 #include "aws/gateway/store/log_files.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
 #include "support/test_program.h"
 
@@ -14,7 +14,7 @@ struct TemporaryLogGroup {
 
     const QTemporaryDir temporary;
     const std::filesystem::path folder = temporary.path().toStdString();
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     gateway::LogFiles files{disk, folder};
 };
 

@@ -4,7 +4,7 @@
 #include "engine/local/watcher.h"
 #include "kafka/client/admin/acls.h"
 #include "kafka/client/waiting_client.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/audit_log.h"
 #include "support/open_transaction.h"
@@ -102,7 +102,7 @@ private slots:
 
     void the_audit_log_rotates_and_keeps_the_newest_entries() {
         QTemporaryDir folder;
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         const std::string line = local::AuditLog::lines_of({denial_event("User:0")});
         QVERIFY(line.ends_with("}\n"));
         QCOMPARE(local::AuditLog::lines_of({api::Event{1, api::TopicDeleted{"orders"}}}), std::string());

@@ -1,8 +1,8 @@
 // Encryption at rest: enabling it for a data folder, master keys, and conversion of existing files.
 #ifndef Q_MOC_RUN
 #include "io/crypto/sealed_blocks.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/at_rest.h"
 #include "support/test_program.h"
@@ -34,9 +34,9 @@ void write_unnamed_file(const fs::path& path, const crypto::Keyring& ring, std::
     std::vector<base::Byte> head{'R', 'I', 'P', 'E', 'N', 'C', 0, 1, 0, 0, 0, 1, 0, 0, 0, 0};
     head.resize(crypto::SealedBlocks::head, 7);
     const base::Bytes part = base::as_bytes(text);
-    storage::PosixDisk plain;
+    platform::PosixDisk plain;
     const base::Buffer stored = crypto::SealedBlocks(**ring.key(1), head).seal(0, {&part, 1});
-    QVERIFY(storage::write_new_file(plain, path, stored.bytes()));
+    QVERIFY(platform::write_new_file(plain, path, stored.bytes()));
 }
 
 api::ChangeKey key_change(api::KeyAction action) {
@@ -67,7 +67,7 @@ private slots:
         const std::string secret = crypto::SecretKey::random().text();
         fixture.at_rest.set_master_key({{{}, "shop"}, secret});
         QVERIFY(fixture.at_rest.open_and_encrypt());
-        QVERIFY(storage::write_private_file(fixture.master, secret));
+        QVERIFY(platform::write_private_file(fixture.master, secret));
         QVERIFY(AtRest(fixture.data, fixture.master, fixture.clock).open_and_encrypt());
         QCOMPARE(fixture.at_rest.row()->master.entry, "shop");
     }
@@ -82,19 +82,19 @@ private slots:
     void a_wrong_or_missing_master_key_fails_without_changing_anything() {
         LockedFolder fixture;
         QVERIFY(fixture.at_rest.open());
-        const auto before = storage::read_private_file(fixture.at_rest.file());
+        const auto before = platform::read_private_file(fixture.at_rest.file());
         QVERIFY(open_error(AtRest(fixture.data, {}, fixture.clock).open())
                     .contains("is encrypted: specify its master key file"));
         QVERIFY(open_error(AtRest(fixture.data, fixture.data / "gone", fixture.clock).open())
                     .contains("is missing"));
         QVERIFY(!fs::exists(fixture.data / "gone"));
-        QVERIFY(storage::write_private_file(fixture.master, crypto::SecretKey::random().text()));
+        QVERIFY(platform::write_private_file(fixture.master, crypto::SecretKey::random().text()));
         QVERIFY(open_error(fixture.at_rest.open()).contains("does not match the keyring"));
-        QVERIFY(storage::write_private_file(fixture.master, "password\n"));
+        QVERIFY(platform::write_private_file(fixture.master, "password\n"));
         QVERIFY(open_error(fixture.at_rest.open()).contains("64 hexadecimal digits"));
         fs::permissions(fixture.master, fs::perms::others_read, fs::perm_options::add);
         QVERIFY(open_error(fixture.at_rest.open()).contains("Others may read"));
-        QCOMPARE(*storage::read_private_file(fixture.at_rest.file()), *before);
+        QCOMPARE(*platform::read_private_file(fixture.at_rest.file()), *before);
     }
 
     void a_running_cluster_picks_up_key_changes_from_another_process() {
@@ -117,17 +117,17 @@ private slots:
         LockedFolder fixture;
         const fs::path log = fixture.data / "broker-1" / "0.log";
         write_unnamed_file(log, *fixture.at_rest.open(), "kept");
-        storage::PosixDisk plain;
+        platform::PosixDisk plain;
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open_and_encrypt()),
                                fixture.data);
-        const auto bytes = storage::read_file(disk, log);
+        const auto bytes = platform::read_file(disk, log);
         QVERIFY(bytes);
         QCOMPARE(base::as_text(*bytes), "kept");
 
         write_unnamed_file(log, *fixture.at_rest.open(), "put back");
         QVERIFY(fixture.at_rest.open_and_encrypt());
-        QVERIFY(!storage::read_file(disk, log));
+        QVERIFY(!platform::read_file(disk, log));
     }
 
     void an_unreadable_file_does_not_stop_the_conversion_data() {
@@ -145,19 +145,19 @@ private slots:
         fs::create_directory(damaged.parent_path());
         for (const fs::path& path : {damaged, intact})
             write_unnamed_file(path, *fixture.at_rest.open(), "kept");
-        storage::PosixDisk plain;
-        auto stored = *storage::read_file(plain, damaged);
+        platform::PosixDisk plain;
+        auto stored = *platform::read_file(plain, damaged);
         stored.back() ^= 1U;
-        QVERIFY(storage::replace_file(plain, damaged, stored, false));
+        QVERIFY(platform::replace_file(plain, damaged, stored, false));
 
         const auto ring = fixture.at_rest.open_and_encrypt();
         QVERIFY(ring);
         QCOMPARE(ring->enforced(), enforced);
-        QVERIFY(*storage::read_file(plain, damaged) == stored);
+        QVERIFY(*platform::read_file(plain, damaged) == stored);
         QVERIFY(!fs::exists(damaged.string() + ".rewritten"));
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*ring), fixture.data);
-        QVERIFY(storage::read_file(disk, intact));
+        QVERIFY(platform::read_file(disk, intact));
         fs::remove(damaged);
         QVERIFY(fixture.at_rest.open_and_encrypt()->enforced());
     }
@@ -174,13 +174,13 @@ private slots:
 
     void a_renamed_folder_with_a_truncated_name_can_be_rewritten() {
         LockedFolder fixture;
-        storage::PosixDisk plain;
+        platform::PosixDisk plain;
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open_and_encrypt()),
                                fixture.data);
         const fs::path folder = fixture.data / "broker-1" / (std::string(249, 't') + "-0");
         fs::create_directory(folder);
-        QVERIFY(storage::write_new_file(disk, folder / "0.log", base::as_bytes("kept")));
+        QVERIFY(platform::write_new_file(disk, folder / "0.log", base::as_bytes("kept")));
         const std::string suffix = "-0." + std::string(32, 'a') + "-stray";
         const fs::path stray = fixture.data / "broker-1" / (std::string(255 - suffix.size(), 't') + suffix);
         fs::rename(folder, stray);
@@ -193,25 +193,25 @@ private slots:
     void no_operation_accepts_a_forged_plaintext_file() {
         LockedFolder fixture;
         QVERIFY(fixture.at_rest.open_and_encrypt());
-        storage::PosixDisk plain;
+        platform::PosixDisk plain;
         const fs::path log = fixture.data / "broker-1" / "0.log";
-        QVERIFY(storage::write_new_file(plain, log, base::as_bytes("forged")));
+        QVERIFY(platform::write_new_file(plain, log, base::as_bytes("forged")));
         QVERIFY(fixture.at_rest.open_and_encrypt());
         QVERIFY(!fixture.at_rest.change_key(key_change(api::KeyAction::re_encrypt)));
         QVERIFY(!decrypt_cluster(fixture.data, fixture.at_rest));
         QCOMPARE(fs::file_size(log), 6U);
 
-        std::string keyring = *storage::read_private_file(fixture.at_rest.file());
+        std::string keyring = *platform::read_private_file(fixture.at_rest.file());
         keyring.replace(keyring.find("true"), 4, "false");
-        QVERIFY(storage::write_private_file(fixture.at_rest.file(), keyring));
+        QVERIFY(platform::write_private_file(fixture.at_rest.file(), keyring));
         QVERIFY(!fixture.at_rest.open_and_encrypt());
     }
 
     void offline_operations_need_the_lock_of_the_folder() {
         LockedFolder fixture;
         QVERIFY(fixture.at_rest.open_and_encrypt());
-        storage::PosixDisk plain;
-        QVERIFY(storage::write_new_file(plain, fixture.data / "broker-1" / "meta.properties", {}));
+        platform::PosixDisk plain;
+        QVERIFY(platform::write_new_file(plain, fixture.data / "broker-1" / "meta.properties", {}));
         {
             const auto held = DataDir(plain, fixture.data).lock();
             QVERIFY(held);
@@ -224,16 +224,16 @@ private slots:
 
     void decryption_keeps_modification_times() {
         LockedFolder fixture;
-        storage::PosixDisk plain;
+        platform::PosixDisk plain;
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open()), fixture.data);
         const fs::path log = fixture.data / "broker-1" / "0.log";
         const std::string text(3'000'000, 'x');
-        QVERIFY(storage::replace_file(disk, log, base::as_bytes(text), false));
+        QVERIFY(platform::replace_file(disk, log, base::as_bytes(text), false));
         const auto modified = fs::file_time_type::clock::now() - std::chrono::hours(100);
         fs::last_write_time(log, modified);
         QCOMPARE(*decrypt_cluster(fixture.data, fixture.at_rest), 1U);
-        const auto bytes = storage::read_file(plain, log);
+        const auto bytes = platform::read_file(plain, log);
         QVERIFY(bytes);
         QVERIFY(base::as_text(*bytes) == text);
         QVERIFY(fs::last_write_time(log) - modified < std::chrono::seconds(1));

@@ -1,7 +1,7 @@
 // Encrypted files must behave like plain files.
 #ifndef Q_MOC_RUN
 #include "base/rng.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/security/encrypted_disk.h"
 #include "support/test_program.h"
 
@@ -16,14 +16,14 @@ namespace {
 
 using base::Byte;
 using base::Bytes;
-using storage::OpenMode;
+using platform::OpenMode;
 
 /// A data folder with an encrypted disk on top.
 struct EncryptedDiskFixture {
     QTemporaryDir folder;
     fs::path data = fs::path(folder.path().toStdString());
     fs::path log = data / "broker-1" / "orders-0" / "0.log";
-    storage::PosixDisk plain;
+    platform::PosixDisk plain;
     EncryptedDisk disk{plain};
     std::shared_ptr<SharedKeyring> keys =
         std::make_shared<SharedKeyring>(crypto::Keyring(crypto::SecretKey::random(), 0));
@@ -40,20 +40,20 @@ std::vector<Byte> random_bytes(base::Rng& rng, std::size_t size) {
     return bytes;
 }
 
-void append(storage::File& file, std::string_view text) {
+void append(platform::File& file, std::string_view text) {
     const Bytes part = base::as_bytes(text);
     QVERIFY(file.pwritev({&part, 1}, *file.size()));
 }
 
-std::string text_of(storage::Disk& disk, const fs::path& path) {
-    const auto bytes = storage::read_file(disk, path);
+std::string text_of(platform::Disk& disk, const fs::path& path) {
+    const auto bytes = platform::read_file(disk, path);
     return bytes ? std::string(base::as_text(*bytes)) : "(" + bytes.error().detail + ")";
 }
 
 /// An encrypted file together with its expected contents.
 struct ModelFile {
     std::vector<Byte> expected;
-    std::shared_ptr<storage::File> file;
+    std::shared_ptr<platform::File> file;
 
     void write(base::Rng& rng, std::uint64_t position) {
         std::vector<Byte> data = random_bytes(rng, rng.below(rng.chance(1, 4) ? 20'000 : 300));
@@ -137,7 +137,7 @@ private slots:
         EncryptedDiskFixture fixture;
         for (const fs::path& path :
              {fixture.data / "nodes.json", fixture.data / "broker-1" / "meta.properties"}) {
-            QVERIFY(storage::replace_file(fixture.disk, path, base::as_bytes("cluster.id=7"), false));
+            QVERIFY(platform::replace_file(fixture.disk, path, base::as_bytes("cluster.id=7"), false));
             QCOMPARE(text_of(fixture.plain, path), "cluster.id=7");
         }
     }
@@ -181,14 +181,14 @@ private slots:
         append(**fixture.disk.open(other, OpenMode::create), "public");
         const std::string forged =
             text_of(fixture.plain, fixture.log).replace(32, 16, text_of(fixture.plain, other), 32, 16);
-        QVERIFY(storage::write_new_file(fixture.plain, other, base::as_bytes(forged)));
+        QVERIFY(platform::write_new_file(fixture.plain, other, base::as_bytes(forged)));
         QVERIFY(text_of(fixture.disk, other).find("cannot be decrypted") != std::string::npos);
     }
 
     void a_file_with_an_unwritten_header_is_reinitialized_encrypted() {
         for (const std::string& left : {std::string(5000, '\0'), std::string("RIPE")}) {
             EncryptedDiskFixture fixture;
-            QVERIFY(storage::write_new_file(fixture.plain, fixture.log, base::as_bytes(left)));
+            QVERIFY(platform::write_new_file(fixture.plain, fixture.log, base::as_bytes(left)));
             QCOMPARE(fixture.disk.list(fixture.log.parent_path())->at(0).size, 0U);
             append(**fixture.disk.open(fixture.log, OpenMode::read_write), "secret");
             QCOMPARE(text_of(fixture.disk, fixture.log), "secret");
@@ -247,7 +247,7 @@ private slots:
         // The shortened last page has been written, but the file still has its old length.
         const std::string after = text_of(fixture.plain, fixture.log);
         const std::string between = after + before.substr(after.size());
-        QVERIFY(storage::write_new_file(fixture.plain, fixture.log, base::as_bytes(between)));
+        QVERIFY(platform::write_new_file(fixture.plain, fixture.log, base::as_bytes(between)));
         std::vector<Byte> got(10'000);
         QCOMPARE(*(*fixture.disk.open(fixture.log, OpenMode::read))->pread(got, 0), 5000U);
     }

@@ -1,4 +1,4 @@
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/cluster_state_aggregator.h"
 #include "session/local/faults/losses.h"
 #include "support/test_program.h"
@@ -238,7 +238,7 @@ private slots:
     void losses_are_reported_in_later_runs_until_dismissed() {
         const QTemporaryDir dir;
         const std::filesystem::path folder = dir.path().toStdString();
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         const auto save = [&](const AggregatorRunFixture& run) {
             return save_losses(disk, folder, run.aggregator.loss_state());
         };

@@ -1,4 +1,4 @@
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
 #include "session/local/topology/reconcile.h"
@@ -192,7 +192,7 @@ private slots:
     void a_document_of_another_cluster_with_the_same_name_is_refused() {
         const QTemporaryDir dir;
         const std::filesystem::path home = dir.path().toStdString();
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         const auto start = [&](const std::filesystem::path& document, const std::filesystem::path& data) {
             local::TopologyStore store(disk, document);
             auto memory = store.load(data, *local::load_document(document));

@@ -3,7 +3,7 @@
 #include "api/commands/lifecycle_commands.h"
 #include "engine/local/watcher.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "kafka/storage/tiered/tier_checkpoint.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/at_rest.h"
@@ -38,10 +38,10 @@ std::set<fs::path> logs_below(const fs::path& folder) {
 }
 
 std::string content_of_logs(const fs::path& folder) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     std::string content;
     for (const fs::path& file : logs_below(folder))
-        content += base::as_text(storage::read_file(disk, file).value());
+        content += base::as_text(platform::read_file(disk, file).value());
     return content;
 }
 
@@ -51,7 +51,7 @@ class RemoteSegmentsTest : public QObject {
     QTemporaryDir folder_;
     const fs::path root_ = folder_.path().toStdString(), data_ = root_ / "data";
     const fs::path remote_ = data_ / remote_storage_folder, replica_ = data_ / "broker-1/orders-0";
-    storage::PosixDisk disk_;
+    platform::PosixDisk disk_;
     base::ManualClock clock_;
     const AtRest keys_{data_, root_ / "master.key", clock_};
     std::string remote_part_, local_part_;
@@ -139,14 +139,14 @@ private slots:
         EncryptedDisk encrypted(disk_);
         encrypted.enable_encryption(std::make_shared<SharedKeyring>(keys_.open().value()), data_);
         storage::TierCheckpointJob(encrypted, replica_, {}).run();
-        QVERIFY(storage::read_file(encrypted, replica_ / storage::tier_checkpoint_file));
+        QVERIFY(platform::read_file(encrypted, replica_ / storage::tier_checkpoint_file));
     }
     void keys_are_kept_while_the_store_is_unavailable_or_has_a_forged_object() {
         fs::rename(remote_, data_ / "away");
         QVERIFY(fails_with(keys_.open_and_encrypt(), "unavailable") && !keys_.is_encrypted());
         fs::rename(data_ / "away", remote_);
         keys_.open_and_encrypt().value();
-        QVERIFY(storage::write_new_file(disk_, *logs_below(remote_).begin(), base::as_bytes(local_part_)));
+        QVERIFY(platform::write_new_file(disk_, *logs_below(remote_).begin(), base::as_bytes(local_part_)));
         QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "is not encrypted"));
         QVERIFY(fails_with(decrypt_cluster(data_, keys_), "is not encrypted"));
         fs::remove_all(remote_);
@@ -191,7 +191,7 @@ private slots:
         for (const int log_start : {2, 3}) {
             const std::string text =
                 storage::encode_offsets({{{"orders", base::PartitionIndex(0)}, Offset(log_start)}});
-            QVERIFY(storage::replace_file(disk_, data_ / "broker-1" / storage::log_start_checkpoint,
+            QVERIFY(platform::replace_file(disk_, data_ / "broker-1" / storage::log_start_checkpoint,
                                           base::as_bytes(text), false));
             QCOMPARE(keys_.open_and_encrypt().has_value(), log_start == 3);
         }

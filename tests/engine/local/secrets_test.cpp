@@ -1,6 +1,6 @@
 // The folder that holds a cluster's CA, certificates and keys.
 #ifndef Q_MOC_RUN
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/client_files.h"
 #include "session/local/security/secrets.h"
 #include "support/test_program.h"
@@ -34,7 +34,7 @@ struct SecretsFolderFixture {
 };
 
 std::string text_in(const fs::path& path) {
-    const auto text = storage::read_private_file(path);
+    const auto text = platform::read_private_file(path);
     return text ? *text : std::string();
 }
 
@@ -92,8 +92,8 @@ private slots:
                                   text_in(fixture.secrets.folder() / "ca.key")};
         const Secrets::Files old = fixture.secrets.node("owner", names).value();
         const fs::path exported = fixture.data / "kafka/broker-1.served.pem";
-        QVERIFY(storage::make_private_folder(exported.parent_path()));
-        QVERIFY(storage::write_private_file(exported, text_in(old.key) + text_in(old.certificates)));
+        QVERIFY(platform::make_private_folder(exported.parent_path()));
+        QVERIFY(platform::write_private_file(exported, text_in(old.key) + text_in(old.certificates)));
         fixture.clock.advance(day);
         QVERIFY(fixture.secrets.join_account(ca));
         for (const fs::path& file : {old.key, old.certificates, exported})
@@ -153,7 +153,7 @@ private slots:
         SecretsFolderFixture fixture;
         const auto files = fixture.secrets.node("broker-1", names);
         QVERIFY(files);
-        QVERIFY(storage::write_private_file(files->key, "rubbish"));
+        QVERIFY(platform::write_private_file(files->key, "rubbish"));
         QVERIFY(fixture.secrets.node("broker-1", names));
         QVERIFY(crypto::check_identity({text_in(files->certificates), text_in(files->key)},
                                        fixture.clock.wall_ms()));

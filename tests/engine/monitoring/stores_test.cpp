@@ -1,5 +1,5 @@
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "services/monitoring/monitor.h"
 #include "support/test_program.h"
 
@@ -135,7 +135,7 @@ private slots:
     void with_a_full_disk_nothing_is_written_and_series_are_served_from_memory() {
         const QTemporaryDir folder;
         const std::filesystem::path path = folder.path().toStdString();
-        storage::PosixDisk real;
+        platform::PosixDisk real;
         storage::FaultDisk disk(real);
         disk.set(path.parent_path(), {.full = true});
         const base::SystemClock clock;

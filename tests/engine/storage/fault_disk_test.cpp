@@ -1,7 +1,7 @@
 #include "kafka/storage/disk/fault_disk.h"
 
 #include "base/assert.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "kafka/storage/log_dir.h"
 #include "log_rig.h"
 #include "support/test_program.h"
@@ -57,7 +57,7 @@ struct FaultDiskFixture {
     QTemporaryDir temporary;
     fs::path root = temporary.path().toStdString();
     fs::path node = root / "broker-1";
-    PosixDisk real;
+    platform::PosixDisk real;
     FaultDisk disk{real};
 };
 

@@ -1,4 +1,4 @@
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "kafka/storage/log_dir.h"
 #include "kafka/storage/meta_properties.h"
 #include "log_rig.h"
@@ -242,7 +242,7 @@ private slots:
 
     void more_logs_than_file_descriptors_can_be_written_and_read() {
         QTemporaryDir temporary;
-        PosixDisk real;
+        platform::PosixDisk real;
         rlimit before{};
         QCOMPARE(getrlimit(RLIMIT_NOFILE, &before), 0);
         rlimit few = before;
@@ -272,7 +272,7 @@ private slots:
 
     void rolling_every_open_log_does_not_exhaust_the_file_limit() {
         QTemporaryDir temporary;
-        PosixDisk real;
+        platform::PosixDisk real;
         rlimit before{};
         QCOMPARE(getrlimit(RLIMIT_NOFILE, &before), 0);
         rlimit few = before;
@@ -306,7 +306,7 @@ private slots:
 
     void the_folder_lock_keeps_out_a_second_process() {
         QTemporaryDir temporary;
-        PosixDisk disk;
+        platform::PosixDisk disk;
         const path folder = path(temporary.path().toStdString()) / "broker-1";
         auto first = LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
         QVERIFY(first.has_value());
@@ -322,7 +322,7 @@ private slots:
         const path parent = read_only.path().toStdString();
         std::filesystem::permissions(parent,
                                      std::filesystem::perms::owner_read | std::filesystem::perms::owner_exec);
-        PosixDisk disk;
+        platform::PosixDisk disk;
         constexpr uid_t unprivileged_user = 65534;
         ::setfsuid(
             unprivileged_user); // Drops root's permission to write anywhere. Has no effect for other users.
@@ -334,7 +334,7 @@ private slots:
 
     void logs_survive_restarts_on_a_real_disk() {
         QTemporaryDir temporary;
-        PosixDisk disk;
+        platform::PosixDisk disk;
         const path folder = path(temporary.path().toStdString()) / "broker-1";
         for (int run = 0; run < 3; ++run) {
             auto dir = *LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});

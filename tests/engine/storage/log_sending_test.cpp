@@ -1,4 +1,4 @@
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "log_rig.h"
 #include "support/test_program.h"
 
@@ -91,7 +91,7 @@ private:
     }
 
     std::optional<QTemporaryDir> folder_;
-    storage::PosixDisk disk_;
+    platform::PosixDisk disk_;
     base::SystemClock clock_;
     std::unique_ptr<storage::Log> log_;
 };

@@ -1,7 +1,7 @@
 #include "failure_rig.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/posix_io.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/posix_io.h"
+#include "platform/private_files.h"
 #include "support/test_program.h"
 
 #include <QScopeGuard>
@@ -19,7 +19,7 @@ namespace {
 struct RealFolder {
     QTemporaryDir temporary;
     path root = temporary.path().toStdString(), file = root / "file", missing = root / "missing/file";
-    PosixDisk disk;
+    platform::PosixDisk disk;
 };
 
 int mode_of(const path& name) {
@@ -35,87 +35,87 @@ private slots:
         RealFolder real;
         const path folder = real.root / "keys";
         for (const int mode : {0750, 0705, 0700}) {
-            QVERIFY(make_private_folder(folder));
+            QVERIFY(platform::make_private_folder(folder));
             QCOMPARE(mode_of(folder), 0700);
             fs::permissions(folder, fs::perms(mode));
         }
-        QVERIFY(write_private_file(real.file, ""));
-        QVERIFY(fails_with(make_private_folder(real.file), "cannot be made"));
-        QVERIFY(fails_with(make_private_folder(real.missing), "cannot be made"));
+        QVERIFY(platform::write_private_file(real.file, ""));
+        QVERIFY(fails_with(platform::make_private_folder(real.file), "cannot be made"));
+        QVERIFY(fails_with(platform::make_private_folder(real.missing), "cannot be made"));
         fs::create_symlink(real.missing, real.root / "link");
-        QVERIFY(fails_with(make_private_folder(real.root / "link"), "cannot be read"));
+        QVERIFY(fails_with(platform::make_private_folder(real.root / "link"), "cannot be read"));
     }
     void only_a_folder_that_is_not_shared_is_restricted_to_its_owner() {
         RealFolder real;
         for (const auto& [before, after] : {std::pair(0755, 0700), {01700, 01700}, {01777, 01777}}) {
             LoggedLines warnings;
             fs::permissions(real.root, fs::perms(before));
-            restrict_to_owner(real.root);
+            platform::restrict_to_owner(real.root);
             QCOMPARE(mode_of(real.root), after);
             QCOMPARE(warnings.count, after == 01777 ? 1 : 0);
         }
-        QVERIFY(write_private_file(real.file, ""));
+        QVERIFY(platform::write_private_file(real.file, ""));
         fs::permissions(real.file, fs::perms(0644));
-        restrict_to_owner(real.file);
+        platform::restrict_to_owner(real.file);
         QCOMPARE(mode_of(real.file), 0644);
         fs::permissions(real.root, fs::perms(0755));
         if (::chown(real.root.c_str(), ::geteuid() + 1, ::getegid()) != 0)
             return; // Only root can give it away.
-        restrict_to_owner(real.root);
+        platform::restrict_to_owner(real.root);
         QCOMPARE(mode_of(real.root), 0755);
     }
     void a_private_file_is_read_only_if_it_is_private_and_at_most_one_mebibyte() {
         RealFolder real;
         const std::string largest(1U << 20U, 'k');
-        QVERIFY(write_private_file(real.file, largest));
+        QVERIFY(platform::write_private_file(real.file, largest));
         QCOMPARE(mode_of(real.file), 0600);
         errno = EINTR; // A stale value must not cause a retry.
-        QVERIFY(read_private_file(real.file).value() == largest);
+        QVERIFY(platform::read_private_file(real.file).value() == largest);
         for (const int mode : {0640, 0604}) {
             fs::permissions(real.file, fs::perms(mode));
-            QVERIFY(fails_with(read_private_file(real.file), "chmod 600"));
+            QVERIFY(fails_with(platform::read_private_file(real.file), "chmod 600"));
         }
-        QVERIFY(write_private_file(real.file, largest + 'k') && !read_private_file(real.file));
-        QVERIFY(fails_with(read_private_file(real.missing), "No such file"));
-        QVERIFY(fails_with(read_private_file(real.root), "Is a directory"));
+        QVERIFY(platform::write_private_file(real.file, largest + 'k') && !platform::read_private_file(real.file));
+        QVERIFY(fails_with(platform::read_private_file(real.missing), "No such file"));
+        QVERIFY(fails_with(platform::read_private_file(real.root), "Is a directory"));
     }
     void a_failed_write_keeps_the_old_private_file() {
         RealFolder real;
-        QVERIFY(fails_with(write_private_file(real.missing, "new"), "No such file"));
-        QVERIFY(make_private_folder(real.root / "folder") &&
-                !write_private_file(real.root / "folder", "new"));
-        QVERIFY(write_private_file(real.file, "old"));
+        QVERIFY(fails_with(platform::write_private_file(real.missing, "new"), "No such file"));
+        QVERIFY(platform::make_private_folder(real.root / "folder") &&
+                !platform::write_private_file(real.root / "folder", "new"));
+        QVERIFY(platform::write_private_file(real.file, "old"));
         rlimit limit{};
         ::getrlimit(RLIMIT_FSIZE, &limit);
         const rlimit two_bytes{2, limit.rlim_max};
         const auto handler = std::signal(SIGXFSZ, SIG_IGN);
         ::setrlimit(RLIMIT_FSIZE, &two_bytes);
-        const auto written = write_private_file(real.file, "new");
+        const auto written = platform::write_private_file(real.file, "new");
         ::setrlimit(RLIMIT_FSIZE, &limit);
         std::signal(SIGXFSZ, handler);
         QVERIFY(fails_with(written, "File too large"));
-        QCOMPARE(read_private_file(real.file).value(), "old");
+        QCOMPARE(platform::read_private_file(real.file).value(), "old");
     }
     void descriptor_0_is_usable_and_is_closed_again() {
         RealFolder real;
-        const Descriptor input(::dup(0));
+        const platform::Descriptor input(::dup(0));
         const auto restore = qScopeGuard([&] { ::dup2(input.get(), 0); });
         ::close(0); // A service may be started without standard input.
-        QVERIFY(write_private_file(real.file, "x") && read_private_file(real.file) &&
+        QVERIFY(platform::write_private_file(real.file, "x") && platform::read_private_file(real.file) &&
                 read_file(real.disk, real.file));
         QVERIFY(real.disk.sync_folder(real.root) && real.disk.lock(real.file));
         {
             errno = EINTR;
-            const DirectoryLock lock(real.root);
+            const platform::DirectoryLock lock(real.root);
             QVERIFY(fails_with(real.disk.lock(real.root / ".turn"), "in use"));
         }
         QCOMPARE(::fcntl(0, F_GETFD), -1);
     }
     void a_lock_is_released_while_a_starting_child_has_a_copy_of_its_descriptor() {
         RealFolder real;
-        const int next_descriptor = Descriptor(::dup(2)).get();
+        const int next_descriptor = platform::Descriptor(::dup(2)).get();
         auto lock = real.disk.lock(real.file).value();
-        const Descriptor inherited(::dup(next_descriptor));
+        const platform::Descriptor inherited(::dup(next_descriptor));
         QVERIFY(inherited.get() >= 0);
         lock.reset();
         QVERIFY(real.disk.lock(real.file));
@@ -135,7 +135,7 @@ private slots:
               status_of(disk.space(real.missing)), status_of(disk.lock(real.missing)),
               status_of(disk.open(real.file, OpenMode::read_write))})
             QVERIFY(fails_with(result, "No such file"));
-        const auto file = adopt_file(Descriptor(-1), real.file);
+        const auto file = platform::adopt_file(platform::Descriptor(-1), real.file);
         Byte bytes[1] = {};
         const Bytes part(bytes);
         for (const Result<>& result : {file->pwritev({&part, 1}, 0), status_of(file->pread(bytes, 0)),

@@ -45,7 +45,7 @@ def ripariumctl(*words, **options):
 
 @contextlib.contextmanager
 def as_helper(kind):
-    """Gives this process and its new children the mark of engine/base/process/helper_mark.h."""
+    """Gives this process and its new children the mark of engine/platform/helper_mark.h."""
     limits = resource.getrlimit(RLIMIT_LOCKS)
     resource.setrlimit(RLIMIT_LOCKS, (HELPER_MARKS[kind], limits[1]))
     try:

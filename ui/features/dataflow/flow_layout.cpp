@@ -1,6 +1,6 @@
 #include "ui/features/dataflow/flow_layout.h"
 
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 
 #include <QDeadlineTimer>
 #include <QProcess>
@@ -66,7 +66,7 @@ QByteArray dotSource(const FlowComponent& part) {
 std::optional<QByteArray> runDot(const QByteArray& source, const FlowLayoutOptions& options) {
     QProcess dot;
     dot.setStandardErrorFile(QProcess::nullDevice());
-    const auto bundled = base::bundled_path("libexec/" + options.program.toStdString());
+    const auto bundled = platform::bundled_path("libexec/" + options.program.toStdString());
     dot.start(bundled ? QString::fromStdString(*bundled) : options.program, {u"-Tplain"_s});
     if (!dot.waitForStarted()) return std::nullopt;
     dot.write(source);

@@ -1,6 +1,6 @@
 #include "ui/features/migration/copy_text.h"
 
-#include "base/process/shell.h"
+#include "base/shell.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>

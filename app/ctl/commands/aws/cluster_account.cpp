@@ -4,8 +4,8 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/store/declared_identities.h"
 #include "kafka/iam/cluster_access.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
 
@@ -99,8 +99,8 @@ base::Result<> ClusterAccount::open() {
 
 /// One write before the account opens, so that no caller sees a removed key or half of a change.
 base::Result<> ClusterAccount::update_store() {
-    if (const auto made = storage::make_private_folder(folder_); !made) return made;
-    storage::PosixDisk disk;
+    if (const auto made = platform::make_private_folder(folder_); !made) return made;
+    platform::PosixDisk disk;
     const auto lock = disk.lock(folder_ / ".lock");
     if (!lock) return lock.error();
     const fs::path file = folder_ / local::account_store_file;
@@ -120,7 +120,7 @@ base::Result<> ClusterAccount::update_store() {
             outdated.push_back(arn);
     for (const std::string& arn : outdated) store->erase_cluster(arn);
     if (*store == before) return {}; // A write ends the approval of MSK Connect's plugins (decision 0115).
-    return storage::write_private_file(file, base::json_text(gateway::store_document(*store)));
+    return platform::write_private_file(file, base::json_text(gateway::store_document(*store)));
 }
 
 base::Result<> ClusterAccount::write_profiles(const gateway::IamStore& store) {
@@ -138,7 +138,7 @@ base::Result<> ClusterAccount::write_profiles(const gateway::IamStore& store) {
                             key.access_key, key.secret);
         if (!key.token.empty()) text += fmt::format("aws_session_token = {}\n", key.token);
     }
-    return storage::write_private_file(folder_ / profiles_file, text);
+    return platform::write_private_file(folder_ / profiles_file, text);
 }
 
 base::Result<> ClusterAccount::adopt_cluster() {

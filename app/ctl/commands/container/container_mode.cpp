@@ -8,7 +8,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "io/net/interfaces.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
@@ -213,7 +213,7 @@ base::Result<> ContainerMode::save_names() const {
     // An unchanged container must also start on a full volume.
     if (const auto stored = read_input_file(data_dir_ / environment_names_file, 1); stored && *stored == text)
         return {};
-    return storage::write_private_file(data_dir_ / environment_names_file, text);
+    return platform::write_private_file(data_dir_ / environment_names_file, text);
 }
 
 api::ClusterLayout ContainerMode::single_broker_layout() const {

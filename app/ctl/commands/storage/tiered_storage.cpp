@@ -10,7 +10,7 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/json/members.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
@@ -43,7 +43,7 @@ int tiered_storage_take_over(const Invocation& call) {
     if (!data_dir) return usage_error(data_dir.error().detail);
     if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
         return report_failure(safe.error().detail);
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto lock = local::DataDir(disk, *data_dir).lock();
     if (!lock) return report_failure(lock.error().detail);
     if (!confirm(call, "This data folder's retention will apply to the remote segments, and no other copy of "

@@ -5,7 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account_folder.h"
-#include "base/process/shell.h"
+#include "base/shell.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "app/ctl/features/sql/line_editor.h"
 
-#include "base/process/lazy_library.h"
+#include "platform/lazy_library.h"
 #include "base/text.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 
 #include <cstdio>
 #include <cstdlib>
@@ -13,7 +13,7 @@
 namespace ctl {
 namespace {
 
-constinit base::LazyLibrary libreadline("libreadline.so.8", "libreadline8");
+constinit platform::LazyLibrary libreadline("libreadline.so.8", "libreadline8");
 RIPARIUM_LAZY_SYMBOLS(libreadline, add_history, history_get, history_length, readline,
                       rl_attempted_completion_function, rl_attempted_completion_over, rl_change_environment,
                       rl_completer_word_break_characters, rl_completion_matches, rl_done, rl_event_hook,
@@ -36,7 +36,7 @@ char** readline_matches(const char* word, int start, int end) {
 }
 
 std::string saved_history(const std::filesystem::path& file) {
-    const auto text = storage::read_private_file(file);
+    const auto text = platform::read_private_file(file);
     return text ? *text : "";
 }
 
@@ -79,11 +79,11 @@ void LineEditor::remember(const std::string& entry, bool saves) {
     if (!saves || history_file_.empty() || entry.size() > max_file_bytes / 8) return;
     std::error_code ignored; // The shell works without a saved history.
     std::filesystem::create_directories(history_file_.parent_path(), ignored);
-    const storage::DirectoryLock lock(history_file_.parent_path()); // Other shells add entries too.
+    const platform::DirectoryLock lock(history_file_.parent_path()); // Other shells add entries too.
     std::string text = saved_history(history_file_) + entry + history_separator;
     if (text.size() > max_file_bytes)
         text.erase(0, text.find(history_separator, text.size() - max_file_bytes) + 1);
-    (void)storage::write_private_file(history_file_, text);
+    (void)platform::write_private_file(history_file_, text);
 }
 
 } // namespace ctl

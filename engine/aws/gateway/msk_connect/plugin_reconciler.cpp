@@ -27,11 +27,11 @@ base::Result<PluginFile> check_installed_plugin(const std::string& name) {
 }
 
 base::Result<> sync_plugin(const std::filesystem::path& folder) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto jars = disk.list(folder);
     if (!jars) return jars.error();
-    for (const storage::DirectoryEntry& jar : *jars) {
-        const auto file = disk.open(folder / jar.name, storage::OpenMode::read);
+    for (const platform::DirectoryEntry& jar : *jars) {
+        const auto file = disk.open(folder / jar.name, platform::OpenMode::read);
         if (const auto synced = file ? (*file)->fdatasync() : file.error(); !synced) return synced;
     }
     const auto synced = disk.sync_folder(folder);
@@ -53,9 +53,9 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
                                        "when the object is available.",
                                        bucket, from.key, response.error().message));
     const base::Bytes content = base::as_bytes(response->body);
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (const auto made = disk.make_folder(file.parent_path()); !made) return made.error();
-    if (const auto written = storage::replace_file(disk, file, content, false); !written)
+    if (const auto written = platform::replace_file(disk, file, content, false); !written)
         return written.error();
     return PluginFile{iam::hex_of(crypto::md5(content)), std::ssize(content)};
 }
@@ -78,8 +78,8 @@ base::Result<PluginFile> copy_plugin(const pipelines::AwsClient& aws, const Cust
 
 void remove_other_plugins(const std::filesystem::path& root, const std::set<std::string>& kept_ids) {
     std::error_code ignored;
-    if (const auto entries = storage::PosixDisk().list(root))
-        for (const storage::DirectoryEntry& entry : *entries)
+    if (const auto entries = platform::PosixDisk().list(root))
+        for (const platform::DirectoryEntry& entry : *entries)
             if (!kept_ids.contains(entry.name)) std::filesystem::remove_all(root / entry.name, ignored);
 }
 

@@ -55,7 +55,7 @@ base::Result<> deliver_to_bucket(AwsGateway& gateway, const Connector& connector
     records::compress(records::Codec::gzip, records::default_level(records::Codec::gzip),
                       base::as_bytes(text), packed);
     if (const auto made = gateway.disk().make_folder(file.parent_path()); !made) return made;
-    return storage::replace_file(gateway.disk(), file, packed, true);
+    return platform::replace_file(gateway.disk(), file, packed, true);
 }
 
 base::Result<> deliver_to_stream(AwsGateway& gateway, const Connector& connector, WorkerEvents events) {

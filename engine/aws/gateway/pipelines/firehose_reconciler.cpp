@@ -185,11 +185,11 @@ void FirehoseReconciler::reconcile() {
 }
 
 void FirehoseReconciler::remove_unused_spools() const {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto entries = disk.list(spools_folder(gateway_));
     if (!entries) return;
     std::error_code ignored;
-    for (const storage::DirectoryEntry& entry : *entries)
+    for (const platform::DirectoryEntry& entry : *entries)
         if (!running_.contains(entry.name))
             std::filesystem::remove_all(spools_folder(gateway_) / entry.name, ignored);
 }

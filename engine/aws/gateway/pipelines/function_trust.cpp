@@ -3,7 +3,7 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/secrets.h"
 #include "session/local/security/trust_stores.h"
 
@@ -11,7 +11,7 @@ namespace gateway {
 namespace {
 
 std::string certificates_in(const std::filesystem::path& file) {
-    const auto text = storage::read_private_file(file);
+    const auto text = platform::read_private_file(file);
     return text ? *text + '\n' : std::string();
 }
 
@@ -47,7 +47,7 @@ const std::map<std::string, std::string>& FunctionTrust::environment(base::Durat
     environment_.clear();
 
     const std::filesystem::path folder = gateway_.options().folder / "function-trust";
-    const auto made = storage::make_private_folder(folder);
+    const auto made = platform::make_private_folder(folder);
     auto variables = made ? local::write_trust_stores(folder, authorities) : made.error();
     if (!variables) {
         if (std::exchange(last_error_, variables.error().detail) != variables.error().detail)

@@ -5,7 +5,7 @@
 #include "aws/gateway/services/resource_tags.h"
 #include "base/text.h"
 #include "io/crypto/signing_request.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/secrets.h"
 
 #include <algorithm>
@@ -30,7 +30,7 @@ PrivateCa& requested_private_ca(const Call& call, const std::string& arn) {
 }
 
 std::string authority_file(const Call& call, const char* name) {
-    auto text = storage::read_private_file(call.gateway.options().folder / "security" / name);
+    auto text = platform::read_private_file(call.gateway.options().folder / "security" / name);
     if (!text) throw ApiError{500, "InternalFailure", text.error().detail, {}};
     return std::move(*text);
 }

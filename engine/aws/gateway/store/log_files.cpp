@@ -20,7 +20,7 @@ void LogStream::fields(base::JsonFields& f) {
 
 std::map<std::string, LogStream> LogFiles::streams() const {
     std::map<std::string, LogStream> all;
-    const auto bytes = storage::read_file(disk_, folder_ / streams_file);
+    const auto bytes = platform::read_file(disk_, folder_ / streams_file);
     const auto json = bytes ? base::parse_object(base::as_text(*bytes)) : std::nullopt;
     if (json && !base::read_json(*json, all, {})) all.clear();
     return all;
@@ -28,7 +28,7 @@ std::map<std::string, LogStream> LogFiles::streams() const {
 
 base::Result<> LogFiles::save(const std::map<std::string, LogStream>& streams) {
     if (const auto made = disk_.make_folder(folder_); !made) return made;
-    return storage::replace_file(disk_, folder_ / streams_file,
+    return platform::replace_file(disk_, folder_ / streams_file,
                                  base::as_bytes(base::json_text(base::to_json(streams))), false);
 }
 
@@ -54,7 +54,7 @@ std::vector<LogFiles::Segment> LogFiles::segments() const {
     std::vector<Segment> found;
     const auto entries = disk_.list(folder_);
     if (!entries) return found;
-    for (const storage::DirectoryEntry& entry : *entries) {
+    for (const platform::DirectoryEntry& entry : *entries) {
         std::uint32_t number = 0;
         std::from_chars(entry.name.data(), entry.name.data() + entry.name.size(), number);
         if (entry.name == fmt::format("{:010}.log", number)) found.push_back({number, entry});
@@ -81,7 +81,7 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
         if (const auto removed = disk_.remove(folder_ / stored[i].file.name); !removed) return removed;
         total -= stored[i].file.size;
     }
-    const auto file = disk_.open(folder_ / fmt::format("{:010}.log", last.number), storage::OpenMode::create);
+    const auto file = disk_.open(folder_ / fmt::format("{:010}.log", last.number), platform::OpenMode::create);
     if (!file) return file.error();
     const base::Bytes parts[] = {base::as_bytes(text)};
     const auto written = (*file)->pwritev(parts, last.file.size);
@@ -93,7 +93,7 @@ base::Result<std::vector<LogEvent>> LogFiles::read() const {
     const auto known = streams();
     std::vector<LogEvent> events;
     for (const Segment& segment : segments()) {
-        const auto bytes = storage::read_file(disk_, folder_ / segment.file.name, ids_per_segment);
+        const auto bytes = platform::read_file(disk_, folder_ / segment.file.name, ids_per_segment);
         if (!bytes) return bytes.error();
         const std::string_view text = base::as_text(*bytes);
         for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
@@ -115,7 +115,7 @@ void LogFiles::expire(base::TimestampMs time) {
         if (segment.file.modified_ms >= time || segment.file.size == 0) continue;
         // An empty successor keeps the IDs increasing.
         if (&segment == &stored.back() &&
-            !storage::write_new_file(disk_, folder_ / fmt::format("{:010}.log", segment.number + 1), {}))
+            !platform::write_new_file(disk_, folder_ / fmt::format("{:010}.log", segment.number + 1), {}))
             return;
         (void)disk_.remove(folder_ / segment.file.name); // The next call tries again.
     }
@@ -128,7 +128,7 @@ std::uint64_t LogFiles::stored_bytes() const {
 }
 
 base::Result<> LogFiles::remove_all() {
-    return disk_.exists(folder_) ? storage::remove_tree(disk_, folder_) : base::Result<>();
+    return disk_.exists(folder_) ? platform::remove_tree(disk_, folder_) : base::Result<>();
 }
 
 } // namespace gateway

@@ -4,11 +4,11 @@
 //   streams.json   the streams by name
 //   NUMBER.log     a segment with one JSON event per line; a line that kill -9 or a full disk tore is skipped
 //
-// Errors are those of storage::Disk, and name the path. Source: decision 0077.
+// Errors are those of platform::Disk, and name the path. Source: decision 0077.
 #pragma once
 
 #include "base/json/fields.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <map>
 
@@ -36,7 +36,7 @@ public:
     static constexpr std::size_t max_streams = 1000;
 
     /// `disk` must outlive this object. The folder is created by the first write.
-    LogFiles(storage::Disk& disk, std::filesystem::path folder) : disk_(disk), folder_(std::move(folder)) {}
+    LogFiles(platform::Disk& disk, std::filesystem::path folder) : disk_(disk), folder_(std::move(folder)) {}
 
     /// A missing or damaged file gives no streams.
     std::map<std::string, LogStream> streams() const;
@@ -55,13 +55,13 @@ public:
 private:
     struct Segment {
         std::int64_t number = 0;
-        storage::DirectoryEntry file;
+        platform::DirectoryEntry file;
     };
     /// Oldest first.
     std::vector<Segment> segments() const;
     base::Result<> save(const std::map<std::string, LogStream>& streams);
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     std::filesystem::path folder_;
 };
 

@@ -30,9 +30,9 @@ std::vector<std::filesystem::path> spooled_log_objects(const std::filesystem::pa
 std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesystem::path& folder,
                              bool creates_bucket, const std::stop_token& stop) {
     const std::string bucket = folder.filename();
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     for (const std::filesystem::path& file : spooled_log_objects(folder)) {
-        const auto bytes = storage::read_file(disk, file);
+        const auto bytes = platform::read_file(disk, file);
         if (!bytes) return bytes.error().detail;
         const auto put = [&] {
             return aws.put_object(bucket, file.lexically_relative(folder), std::string(base::as_text(*bytes)),

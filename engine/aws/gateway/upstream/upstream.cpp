@@ -3,7 +3,7 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "services/components/aws_emulator.h"
 #include "services/components/installer.h"
 #include "session/local/topology/address_registry.h"
@@ -183,7 +183,7 @@ Upstream::Upstream(AwsGateway& gateway)
     : gateway_(gateway), state_(std::make_unique<State>(gateway.options().folder)) {
     state_->url = gateway.options().upstream;
     if (!state_->url.empty()) return;
-    if (const auto stored = storage::read_private_file(upstream_url_file(gateway.options().folder)))
+    if (const auto stored = platform::read_private_file(upstream_url_file(gateway.options().folder)))
         if (auto url = parse_upstream_url(*stored)) state_->url = std::move(*url);
 }
 
@@ -224,7 +224,7 @@ base::Result<> Upstream::set_url(const std::string& url) {
             "The upstream cannot be stored, because there is no home folder. Set XDG_STATE_HOME.");
     std::error_code error;
     create_directories(file.parent_path(), error); // The write reports a failure.
-    if (const auto written = storage::write_private_file(file, *parsed); !written) return written;
+    if (const auto written = platform::write_private_file(file, *parsed); !written) return written;
     if (!parsed->empty() && supervisor())
         run_in_background([this](const std::stop_token&) {
             stop_component();

@@ -1,7 +1,7 @@
 #include "features/kafka_connect/workers/worker_config.h"
 
 #include "api/rows/layout.h"
-#include "base/process/helper_mark.h"
+#include "platform/helper_mark.h"
 #include "base/secrets/secrets.h"
 #include "base/topics/service_topics.h"
 #include "services/components/jars/java_server.h"
@@ -159,9 +159,9 @@ std::map<std::string, std::string> worker_files(const WorkerConfig& config, cons
             {keystore_file, config.access.identity_pem}};
 }
 
-base::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
+platform::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
                                  const std::string& sharing_option) {
-    base::CommandLine command = components::server_jvm(
+    platform::CommandLine command = components::server_jvm(
         config.java,
         {fmt::format("-Xmx{}g", 2 * config.mcus), sharing_option, "-Djava.io.tmpdir=" + folder.string(),
          "-Dlog4j2.configurationFile=" + (folder / "log4j2.properties").string(),
@@ -171,7 +171,7 @@ base::CommandLine worker_command(const WorkerConfig& config, const std::filesyst
     command.arguments.insert(command.arguments.end(),
                              {"-cp", config.class_path, "io.riparium.connect.extension.RipariumWorker",
                               folder / "worker.properties"});
-    command.arguments = base::as_helper(base::HelperKind::connect_worker, command.arguments);
+    command.arguments = platform::as_helper(platform::HelperKind::connect_worker, command.arguments);
     command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
     command.environment[components::cluster_id_variable] = config.access.cluster_id;
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.

@@ -49,7 +49,7 @@ api::ConnectProperties worker_properties(const WorkerConfig& config, const net::
 std::map<std::string, std::string> worker_files(const WorkerConfig& config, const net::Endpoint& endpoint,
                                                 const std::filesystem::path& folder);
 /// `sharing_option` is the JVM's option for class data sharing.
-base::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
+platform::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
                                  const std::string& sharing_option);
 /// The values that must not appear in the worker's log.
 std::vector<std::string> worker_secrets(const WorkerConfig& config);

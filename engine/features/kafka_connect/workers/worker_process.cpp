@@ -1,7 +1,7 @@
 #include "features/kafka_connect/workers/worker_process.h"
 
 #include "io/http/client.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 
 namespace kafka_connect {
 
@@ -21,9 +21,9 @@ base::Result<> WorkerProcess::start(const std::string& sharing_option) {
     std::error_code ignored;
     std::filesystem::remove_all(folder_, ignored); // Libraries load native code from it.
     for (const auto& path : {folder_.parent_path(), folder_})
-        if (auto made = storage::make_private_folder(path); !made) return made;
+        if (auto made = platform::make_private_folder(path); !made) return made;
     for (const auto& [name, content] : worker_files(config_, endpoint_, folder_))
-        if (auto written = storage::write_private_file(folder_ / name, content); !written) return written;
+        if (auto written = platform::write_private_file(folder_ / name, content); !written) return written;
     components::SupervisedProgram program;
     program.name = "Kafka Connect worker " + endpoint_.text();
     program.command = worker_command(config_, folder_, sharing_option);

@@ -8,7 +8,7 @@
 #include "features/pipelines/firehose/spool.h"
 #include "features/pipelines/firehose/transformation.h"
 #include "io/net/tls/secure_random.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
 #include <algorithm>
 #include <atomic>
@@ -377,7 +377,7 @@ private:
     const StreamIdentity stream_;
     const AwsClient aws_;
     base::SystemClock clock_;
-    storage::PosixDisk disk_;
+    platform::PosixDisk disk_;
     Spool spool_;
     std::atomic<bool> stopped_ = false;
 

@@ -34,7 +34,7 @@ std::int64_t parse_delivered(std::string_view text) {
 
 } // namespace
 
-Spool::Spool(storage::Disk& disk, std::filesystem::path folder, SpoolLimits limits)
+Spool::Spool(platform::Disk& disk, std::filesystem::path folder, SpoolLimits limits)
     : disk_(disk), folder_(std::move(folder)), limits_(limits) {}
 
 std::filesystem::path Spool::path_of(std::int64_t segment) const {
@@ -45,11 +45,11 @@ base::Result<> Spool::load() {
     if (!loaded_ && disk_.exists(folder_)) {
         const auto entries = disk_.list(folder_);
         if (!entries) return entries.error();
-        for (const storage::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries)
             if (const auto first = parse_spool_offset(entry.name);
                 first && path_of(*first).filename() == entry.name)
                 segments_[*first] = entry.size;
-        if (const auto text = storage::read_file(disk_, folder_ / delivered_file, 64))
+        if (const auto text = platform::read_file(disk_, folder_ / delivered_file, 64))
             delivered_ = parse_delivered(base::as_text(*text));
         end_ = delivered_;
         if (!segments_.empty()) {
@@ -72,7 +72,7 @@ base::Result<> Spool::start_segment() {
         if (const auto made = disk_.make_folder(folder_); !made) return made;
         if (const auto synced = disk_.sync_folder(folder_.parent_path()); !synced) return synced;
     }
-    auto file = disk_.open(path_of(end_), storage::OpenMode::truncate);
+    auto file = disk_.open(path_of(end_), platform::OpenMode::truncate);
     if (!file) return file.error();
     if (const auto synced = disk_.sync_folder(folder_); !synced) return synced;
     active_ = std::move(*file);
@@ -109,7 +109,7 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
 
 base::Result<SpoolRecords> Spool::read_segment(const Cursor& from, std::uint64_t size,
                                                std::optional<std::int64_t> end_offset) {
-    const auto file = disk_.open(path_of(from.segment), storage::OpenMode::read);
+    const auto file = disk_.open(path_of(from.segment), platform::OpenMode::read);
     if (!file) return file.error();
     std::vector<base::Byte> bytes(std::min(size - from.position, max_segment_read));
     const auto count = (*file)->pread(bytes, from.position);
@@ -173,7 +173,7 @@ void Spool::release_before(std::int64_t next_offset) {
         if (!disk_.remove(path_of(first->first))) break;
         segments_.erase(first);
     }
-    (void)storage::replace_file(disk_, folder_ / delivered_file, base::as_bytes(delivered_text(delivered_)),
+    (void)platform::replace_file(disk_, folder_ / delivered_file, base::as_bytes(delivered_text(delivered_)),
                                 false);
 }
 

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "features/pipelines/firehose/spool_format.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <map>
 #include <mutex>
@@ -21,7 +21,7 @@ struct SpoolLimits {
 class Spool {
 public:
     /// Touches no file. The folder is read on first use, and created for the first record.
-    Spool(storage::Disk& disk, std::filesystem::path folder, SpoolLimits limits = {});
+    Spool(platform::Disk& disk, std::filesystem::path folder, SpoolLimits limits = {});
 
     /// On success, the records are durable. Fails if the disk or the spool is full.
     base::Result<> append(const std::vector<std::string>& records, base::TimestampMs now);
@@ -54,13 +54,13 @@ private:
     void release_before(std::int64_t next_offset);
     std::filesystem::path path_of(std::int64_t segment) const;
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     const std::filesystem::path folder_;
     const SpoolLimits limits_;
     mutable std::mutex mutex_;
     bool loaded_ = false;
     std::map<std::int64_t, std::uint64_t> segments_; ///< Sizes by first offset.
-    std::shared_ptr<storage::File> active_;          ///< The last segment, while it takes records.
+    std::shared_ptr<platform::File> active_;          ///< The last segment, while it takes records.
     std::int64_t delivered_ = 0, end_ = 0;
     Cursor cursor_;
     std::map<std::int64_t, std::int64_t> gaps_; ///< The first and end offsets of lost records.

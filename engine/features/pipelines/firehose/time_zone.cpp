@@ -1,6 +1,6 @@
 #include "features/pipelines/firehose/time_zone.h"
 
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 
 #include <filesystem>
 #include <fmt/format.h>
@@ -14,7 +14,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
     auto file = std::filesystem::path("/usr/share/zoneinfo/" + name).lexically_normal();
     std::error_code ignored;
     if (!exists(file, ignored))
-        file = std::filesystem::path(base::bundled_path("share/zoneinfo/" + name).value_or(""))
+        file = std::filesystem::path(platform::bundled_path("share/zoneinfo/" + name).value_or(""))
                    .lexically_normal();
     if (name.find('.') == name.npos && is_regular_file(file, ignored) &&
         cctz::load_time_zone(file.c_str(), &loaded.zone_))

@@ -1,7 +1,7 @@
 #include "features/sql/servers/server_config.h"
 
 #include "api/rows/layout.h"
-#include "base/process/helper_mark.h"
+#include "platform/helper_mark.h"
 #include "services/components/jars/java_installation.h"
 
 #include <fmt/format.h>
@@ -47,16 +47,16 @@ Settings server_properties(const ServerConfig& config, const ServerPlacement& pl
     return all;
 }
 
-base::CommandLine server_command(const ServerConfig& config, const components::JavaInstallation& installation,
+platform::CommandLine server_command(const ServerConfig& config, const components::JavaInstallation& installation,
                                  const std::filesystem::path& folder, const std::string& sharing_option) {
-    base::CommandLine command = components::server_jvm(
+    platform::CommandLine command = components::server_jvm(
         installation.java.executable,
         {"-Xmx1g", "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40", sharing_option,
          "-Djava.io.tmpdir=" + (folder / temporary_subfolder).string()},
         config.environment, "KSQL_");
     command.arguments.insert(command.arguments.end(), {"-cp", installation.class_path_text(),
                                                        "io.riparium.sql.SqlServer", "/dev/stdin"});
-    command.arguments = base::as_helper(base::HelperKind::sql_server, command.arguments);
+    command.arguments = platform::as_helper(platform::HelperKind::sql_server, command.arguments);
     command.folder = folder; // A crashing JVM writes its report there.
     return command;
 }

@@ -6,13 +6,13 @@
 
 namespace sql {
 
-ServerProcess::ServerProcess(ServerConfig config, ServerPlacement placement, const base::CommandLine& command)
+ServerProcess::ServerProcess(ServerConfig config, ServerPlacement placement, const platform::CommandLine& command)
     : config_(std::move(config)), placement_(std::move(placement)), supervisor_(program(command)) {
     for (const std::string& secret : config_.secrets)
         if (!base::may_be_ordinary_word(secret)) base::register_secret(secret);
 }
 
-components::SupervisedProgram ServerProcess::program(const base::CommandLine& command) {
+components::SupervisedProgram ServerProcess::program(const platform::CommandLine& command) {
     return {.name = "The SQL server",
             .command = command,
             .is_ready = [this] { return ready_; },

@@ -12,7 +12,7 @@ namespace sql {
 class ServerProcess {
 public:
     /// Starts `command`, whose working directory is the server's folder. The destructor waits for its end.
-    ServerProcess(ServerConfig config, ServerPlacement placement, const base::CommandLine& command);
+    ServerProcess(ServerConfig config, ServerPlacement placement, const platform::CommandLine& command);
 
     /// Returns at once. A running server commits and leaves its groups, unless `kill` is set.
     void stop(bool kill);
@@ -25,7 +25,7 @@ public:
     std::vector<std::string> log() const { return supervisor_.recent_output(); }
 
 private:
-    components::SupervisedProgram program(const base::CommandLine& command);
+    components::SupervisedProgram program(const platform::CommandLine& command);
     // These run on the supervisor's thread.
     std::string prepare_start(const std::filesystem::path& folder);
     void read_line(std::string& line);

@@ -2,7 +2,7 @@
 // resume when it heals. Latency, loss and bandwidth of both directions are applied as a delay of the
 // response. Source: decision 0012.
 #include "io/net/channel.h"
-#include "io/net/faults/blackhole.h"
+#include "platform/blackhole.h"
 #include "io/net/network_rules.h"
 
 #include <boost/asio/io_context.hpp>
@@ -33,15 +33,15 @@ void Listener::State::update_link_state() {
     const bool drops = cut_off || port_closed;
     if (drops == blackholed) return;
     if (drops)
-        blackholed = enable_blackhole(acceptor.native_handle(), config.endpoint.host);
+        blackholed = platform::enable_blackhole(acceptor.native_handle(), config.endpoint.host);
     else
-        disable_blackhole(acceptor.native_handle());
+        platform::disable_blackhole(acceptor.native_handle());
     blackholed = blackholed && drops;
 }
 
 void Listener::State::on_links_changed() {
     if (closed) return;
-    const std::uint32_t dropped = dropped_packets(acceptor.native_handle());
+    const std::uint32_t dropped = platform::dropped_packets(acceptor.native_handle());
     update_link_state();
     report_dropped_attempts(dropped);
     release_blocked(); // A new rule may allow them when they connect again.

@@ -1,6 +1,6 @@
 #include "io/net/tls/tls.h"
 
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 #include "io/crypto/certificates.h"
 #include "io/crypto/parsed_pem.h"
 
@@ -81,7 +81,7 @@ Result<> load_identity(SSL_CTX* context, const TlsFiles& files) {
 
 Result<> load_trusted_cas(SSL_CTX* context, const TlsFiles& files, bool server) {
     if (files.authorities.empty()) {
-        const auto file = base::ca_file_for_bundle();
+        const auto file = platform::ca_file_for_bundle();
         if (!file || SSL_CTX_load_verify_file(context, file->c_str()) != 1)
             SSL_CTX_set_default_verify_paths(context);
     } else if (const auto authorities = cached_certificates(files.authorities); !authorities.empty()) {

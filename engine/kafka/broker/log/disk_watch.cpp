@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "kafka/node/disk_pool.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <algorithm>
 
@@ -60,7 +60,7 @@ void DiskWatch::schedule_probe() {
 void DiskWatch::probe() {
     services_.disk_pool.run([this, alive = std::weak_ptr(alive_), &loop = services_.loop,
                              &disk = services_.disk, folder = dir_.folder()] {
-        auto room = storage::probe_free_space(disk, folder, min_free_bytes);
+        auto room = platform::probe_free_space(disk, folder, min_free_bytes);
         loop.post([this, alive, room = std::move(room)] {
             if (!alive.expired()) on_probe_result(room);
         });

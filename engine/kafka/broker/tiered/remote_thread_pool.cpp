@@ -1,7 +1,7 @@
 #include "kafka/broker/tiered/remote_thread_pool.h"
 
 #include "base/log.h"
-#include "base/niceness.h"
+#include "platform/thread.h"
 #include "kafka/node/disk_pool.h"
 
 #include <algorithm>
@@ -88,7 +88,7 @@ void RemoteThreadPool::finish(std::uint64_t id) {
 void RemoteThreadPool::serve() {
     pthread_setname_np(pthread_self(), name_.c_str());
     if (niceness_ > 0) {
-        base::set_niceness(niceness_);
+        platform::set_niceness(niceness_);
         // A batch thread does not preempt a loop when it wakes up.
         const sched_param unused{};
         pthread_setschedparam(pthread_self(), SCHED_BATCH, &unused);

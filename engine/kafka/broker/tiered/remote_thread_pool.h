@@ -23,7 +23,7 @@ public:
         std::int64_t bytes = 0;     ///< Charged to the rate limit when the job starts.
     };
 
-    /// `name` is the name of the threads. See base::set_niceness().
+    /// `name` is the name of the threads. See platform::set_niceness().
     RemoteThreadPool(node::Services services, std::string name, int niceness);
     /// Joins the threads. It does not block once DiskPool::drop() has reported that the node's jobs have
     /// ended.

@@ -58,9 +58,9 @@ ErrorCode check_chunk(Controller& controller, const ChunkRequest& requested) {
 }
 
 /// Runs on the disk pool.
-void read_chunk(storage::Disk& disk, const std::filesystem::path& path, std::int64_t position,
+void read_chunk(platform::Disk& disk, const std::filesystem::path& path, std::int64_t position,
                 std::int32_t max_bytes, ChunkResponse& result) {
-    const auto file = disk.open(path, storage::OpenMode::read);
+    const auto file = disk.open(path, platform::OpenMode::read);
     const auto size = file ? (*file)->size() : base::Result<std::uint64_t>(file.error());
     if (!size) {
         result.error_code = node::to_wire(ErrorCode::snapshot_not_found);

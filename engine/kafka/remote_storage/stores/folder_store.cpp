@@ -1,8 +1,8 @@
 #include "kafka/remote_storage/stores/folder_store.h"
 
 #include "kafka/remote_storage/stores/store_helpers.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/posix_io.h"
+#include "platform/posix_disk.h"
+#include "platform/posix_io.h"
 
 #include <algorithm>
 #include <atomic>
@@ -16,8 +16,8 @@ namespace remote_storage {
 namespace fs = std::filesystem;
 using base::Result;
 using kafka::ErrorCode;
-using storage::Descriptor;
-using storage::io_error;
+using platform::Descriptor;
+using platform::io_error;
 
 namespace {
 
@@ -74,7 +74,7 @@ Result<Descriptor> open_folder_of(int root, const fs::path& key, const fs::path&
 }
 
 /// Keeps at most two chunks in the disk's queue, so that a broker's sync never waits behind a whole segment.
-Result<> write_in_chunks(storage::File& file, const ObjectSource& source, const fs::path& path,
+Result<> write_in_chunks(platform::File& file, const ObjectSource& source, const fs::path& path,
                          const std::stop_token& stop) {
     std::vector<base::Byte> buffer(std::min<std::uint64_t>(source.size, write_back_bytes));
     for (std::uint64_t at = 0; at < source.size; at += buffer.size()) {
@@ -103,7 +103,7 @@ Result<> FolderStore::put(const std::string& key, const ObjectSource& source, st
     const fs::path path = root_ / key;
     Descriptor file(::openat(root->get(), upload.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
     if (file.get() < 0) return io_error("create", path, errno);
-    auto done = write_in_chunks(*storage::adopt_file(std::move(file), path), source, path, stop);
+    auto done = write_in_chunks(*platform::adopt_file(std::move(file), path), source, path, stop);
     if (done) done = publish(root->get(), upload, key);
     if (!done) ::unlinkat(root->get(), upload.c_str(), 0);
     return done;
@@ -132,11 +132,11 @@ Result<std::size_t> FolderStore::read(const std::string& key, std::span<base::By
     Descriptor file(
         ::openat(folder->get(), path.filename().c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     if (file.get() < 0) return object_open_error(path, errno);
-    return storage::adopt_file(std::move(file), path)->pread(into, at);
+    return platform::adopt_file(std::move(file), path)->pread(into, at);
 }
 
 Result<std::vector<ObjectInfo>> FolderStore::list(const std::string& prefix, std::stop_token stop) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     std::vector<ObjectInfo> objects;
     for (std::vector<std::string> folders(1); !folders.empty();) {
         if (stop.stop_requested()) return cancellation_error(location(prefix));
@@ -149,7 +149,7 @@ Result<std::vector<ObjectInfo>> FolderStore::list(const std::string& prefix, std
             if (disk.exists(root_ / folder)) return entries.error();
             continue; // Its last object was just removed.
         }
-        for (const storage::DirectoryEntry& entry : *entries) {
+        for (const platform::DirectoryEntry& entry : *entries) {
             const std::string key = folder + entry.name;
             const bool matches =
                 key.starts_with(prefix) || (entry.directory && prefix.starts_with(key + '/'));
@@ -179,9 +179,9 @@ Result<> FolderStore::remove(const std::string& key, std::stop_token stop) {
 }
 
 void FolderStore::discard_interrupted_uploads() {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (const auto entries = disk.list(root_))
-        for (const storage::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries)
             if (entry.name.starts_with(upload_file_prefix)) (void)disk.remove(root_ / entry.name);
 }
 

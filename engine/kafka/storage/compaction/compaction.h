@@ -9,7 +9,7 @@
 #include "kafka/storage/compaction/cleaned_transactions.h"
 #include "kafka/storage/compaction/compaction_output.h"
 #include "kafka/storage/compaction/offset_map.h"
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/log_config.h"
 
 #include "base/clock.h"

@@ -3,7 +3,7 @@
 
 #include "kafka/records/builder.h"
 #include "kafka/storage/compaction/segment_swap.h"
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/log_config.h"
 #include "kafka/storage/segment_index.h"
 

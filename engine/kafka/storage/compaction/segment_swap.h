@@ -4,7 +4,7 @@
 // so it can finish an interrupted swap too. Any thread, but one at a time per folder. Source: Apache Kafka's
 // UnifiedLog.replaceSegments and LogLoader.
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include "base/types.h"
 

@@ -3,7 +3,7 @@
 // power loss. Without faults, it adds one relaxed load and two stores to a write, and one short lock to an
 // open, rename or remove. Any thread. Source: decision 0013.
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include <atomic>
 #include <map>

@@ -1,7 +1,7 @@
 // A Disk decorator that counts the bytes, operations and time of reads and writes. Thread-safe like Disk.
 #pragma once
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include <atomic>
 

@@ -2,7 +2,7 @@
 // A closed segment on its way to the remote tier (KIP-405). Sizes are bytes. Any thread.
 // Source: Apache Kafka's LogSegmentData.
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 
 #include "base/types.h"
 

@@ -6,7 +6,7 @@
 //   uint32 CRC-32C of the rest | int16 version (0) | int64 log start | int64 local start
 //   | uint32 size of the epochs | the epochs, as in leader-epoch-checkpoint | a producer snapshot
 
-#include "kafka/storage/disk/disk.h"
+#include "kafka/storage/disk/disk_types.h"
 #include "kafka/storage/epoch_cache.h"
 
 #include <atomic>

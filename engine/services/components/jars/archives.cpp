@@ -1,6 +1,6 @@
 #include "services/components/jars/archives.h"
 
-#include "base/process/lazy_library.h"
+#include "platform/lazy_library.h"
 #include "base/text.h"
 #include "services/components/progress.h"
 
@@ -14,7 +14,7 @@
 namespace components {
 namespace {
 
-constinit base::LazyLibrary libarchive("libarchive.so.13", "libarchive13");
+constinit platform::LazyLibrary libarchive("libarchive.so.13", "libarchive13");
 RIPARIUM_LAZY_SYMBOLS(libarchive, archive_entry_filetype, archive_entry_free, archive_entry_hardlink,
                       archive_entry_new, archive_entry_pathname, archive_entry_set_mode,
                       archive_entry_set_pathname, archive_entry_set_size, archive_entry_size, archive_errno,

@@ -1,7 +1,7 @@
 #include "services/components/jars/class_archive.h"
 
 #include "base/hash.h"
-#include "base/niceness.h"
+#include "platform/thread.h"
 #include "services/components/child_process.h"
 
 #include <fcntl.h>
@@ -41,7 +41,7 @@ void ClassArchive::build_from(const std::filesystem::path& server_folder) {
     classes.resize(classes.rfind('\n') + 1); // The server may be writing the last line.
     if (classes.empty()) return;
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
-        base::set_niceness(5);
+        platform::set_niceness(5);
         const int lock = ::open(installation_.scratch.c_str(), O_RDONLY | O_CLOEXEC);
         if (lock < 0) return;
         if (::flock(lock, LOCK_EX | LOCK_NB) == 0 && ::access(archive_.c_str(), R_OK) != 0)
@@ -52,7 +52,7 @@ void ClassArchive::build_from(const std::filesystem::path& server_folder) {
 
 void ClassArchive::dump(const std::string& classes, const std::stop_token& stop) const {
     const std::string partial = installation_.scratch / "server.partial";
-    const base::CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g",
+    const platform::CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g",
                                      "-XX:+UseSerialGC", "-XX:SharedClassListFile=/dev/stdin",
                                      "-XX:SharedArchiveFile=" + partial, "-cp",
                                      installation_.class_path_text()},

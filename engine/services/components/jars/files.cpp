@@ -32,9 +32,9 @@ std::vector<fs::path> folder_entries(const fs::path& folder) {
     return entries;
 }
 
-base::Descriptor open_locked(const fs::path& path, int flags, int operation) {
-    base::Descriptor file(::open(path.c_str(), flags | O_CLOEXEC, 0600));
-    return file && ::flock(file.get(), operation) == 0 ? std::move(file) : base::Descriptor();
+platform::Descriptor open_locked(const fs::path& path, int flags, int operation) {
+    platform::Descriptor file(::open(path.c_str(), flags | O_CLOEXEC, 0600));
+    return file && ::flock(file.get(), operation) == 0 ? std::move(file) : platform::Descriptor();
 }
 
 } // namespace components

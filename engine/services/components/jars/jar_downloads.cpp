@@ -1,6 +1,6 @@
 #include "services/components/jars/jar_downloads.h"
 
-#include "base/process/descriptor.h"
+#include "platform/descriptor.h"
 #include "io/crypto/digest.h"
 #include "services/components/jars/maven.h"
 
@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 bool has_pinned_content(const fs::path& file, const PinnedJar& jar) {
     const auto size = static_cast<std::size_t>(jar.bytes);
     if (std::error_code ignored; fs::file_size(file, ignored) != size) return false;
-    const base::Descriptor opened(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
+    const platform::Descriptor opened(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
     void* const mapped = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, opened.get(), 0);
     if (mapped == MAP_FAILED) return false;
     const auto digest = crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped), size});

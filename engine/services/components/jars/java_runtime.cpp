@@ -38,16 +38,16 @@ JavaRuntime inspect_java(const fs::path& executable, const std::stop_token& stop
 
 } // namespace
 
-base::CommandLine JavaRuntime::tool(const std::vector<std::string>& arguments, const fs::path& folder) const {
-    base::CommandLine command{
-        {executable, "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"}, base::current_environment(), folder};
+platform::CommandLine JavaRuntime::tool(const std::vector<std::string>& arguments, const fs::path& folder) const {
+    platform::CommandLine command{
+        {executable, "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"}, platform::current_environment(), folder};
     command.arguments.insert(command.arguments.end(), arguments.begin(), arguments.end());
     command.environment["LC_ALL"] = "C.UTF-8"; // Java decodes file names by the locale.
     return command;
 }
 
 base::Result<JavaRuntime> find_java(const std::stop_token& stop) {
-    auto environment = base::current_environment();
+    auto environment = platform::current_environment();
     auto folders = base::split(environment["PATH"], ':');
     if (!environment["JAVA_HOME"].empty()) folders.insert(folders.begin(), environment["JAVA_HOME"] + "/bin");
     std::string cause;

@@ -13,7 +13,7 @@ struct JavaRuntime {
     bool has_compiler = false; ///< Whether it has the module jdk.compiler.
 
     /// Returns the command for a short-lived tool, with this process's environment.
-    base::CommandLine tool(const std::vector<std::string>& arguments,
+    platform::CommandLine tool(const std::vector<std::string>& arguments,
                            const std::filesystem::path& folder) const;
 };
 

@@ -38,9 +38,9 @@ std::string properties_text(const Settings& settings) {
     return text;
 }
 
-base::CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
+platform::CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
                              const Settings& environment, const std::string& prefix) {
-    base::CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+    platform::CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                                "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.awt.headless=true"},
                               environment,
                               {}};

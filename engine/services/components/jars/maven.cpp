@@ -85,10 +85,10 @@ base::Result<std::vector<fs::path>> resolve_with_maven(const MavenRequest& reque
     // Maven takes JVM options from the nearest .mvn folder, which could be another user's /tmp/.mvn.
     fs::create_directory(work / ".mvn");
     // --update-snapshots also retries the files whose download failed earlier.
-    base::CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots",
+    platform::CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots",
                                "--log-file", "log", "dependency:build-classpath", "-DincludeScope=runtime",
                                "-Dmdep.outputFile=classpath"},
-                              base::current_environment(),
+                              platform::current_environment(),
                               work};
     command.environment["LC_ALL"] = "C.UTF-8";
     auto running = std::async(std::launch::async,

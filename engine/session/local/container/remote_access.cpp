@@ -2,8 +2,8 @@
 
 #include "base/json/members.h"
 #include "base/log.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/ipc/codec.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/control/control_socket.h"
@@ -65,7 +65,7 @@ net::TunnelServer::Route route_remote_request(const fs::path& data_dir, const st
                 description[name] = std::string(std::istreambuf_iterator<char>(file), {});
         return {base::json_text(description)};
     }
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     const auto target = net::Endpoint::parse(request);
     if (!list || !target || !attachable_endpoints(*list).contains(*target)) return {};
@@ -129,7 +129,7 @@ base::Result<> Attachment::refresh() {
     for (const char* name : mirrored_files)
         if (const base::Json* content = description.if_contains(name);
             done && content && content->is_string())
-            done = storage::write_private_file(folder_ / name, content->get_string());
+            done = platform::write_private_file(folder_ / name, content->get_string());
     if (done) done = forward_addresses();
     if (!done) return base::Error(base::ErrorCategory::aborted, done.error().detail);
     ClusterRegistry().add(folder_);
@@ -143,17 +143,17 @@ base::Result<> Attachment::create_folder() {
     std::error_code ignored;
     fs::create_directories(folder_.parent_path(), ignored);
     for (const fs::path& folder : {folder_, folder_ / "security"})
-        if (auto made = storage::make_private_folder(folder); !made) return made;
-    auto lock = storage::PosixDisk().lock(folder_ / ".lock");
+        if (auto made = platform::make_private_folder(folder); !made) return made;
+    auto lock = platform::PosixDisk().lock(folder_ / ".lock");
     if (!lock) return exists(folder_ / attached_marker, ignored) ? base::Result<>() : lock.error();
     lock_ = std::move(*lock);
-    if (auto marked = storage::write_private_file(folder_ / attached_marker, ""); !marked) return marked;
+    if (auto marked = platform::write_private_file(folder_ / attached_marker, ""); !marked) return marked;
     fs::remove(folder_ / control_socket_name, ignored); // A killed process leaves it behind.
     return tunnel_.forward(fs::path(SocketPath(folder_).text), session_request);
 }
 
 base::Result<> Attachment::forward_addresses() {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     auto list = load_node_list(disk, folder_);
     const auto endpoints = list ? attachable_endpoints(*list) : std::set<net::Endpoint>();
     if (endpoints.empty())

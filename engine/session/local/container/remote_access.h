@@ -5,7 +5,7 @@
 
 #include "io/net/range_claim.h"
 #include "io/net/tls/tunnel.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <set>
 
@@ -39,7 +39,7 @@ private:
 
     const std::string version_;
     const std::filesystem::path folder_;
-    std::unique_ptr<storage::Lock> lock_; ///< Set once the folder is this object's.
+    std::unique_ptr<platform::Lock> lock_; ///< Set once the folder is this object's.
     std::string description_;             ///< The last one that was applied.
     std::int32_t range_ = 0;
     net::RangeClaim claim_;

@@ -1,7 +1,7 @@
 #include "session/local/control/attach.h"
 
 #include "api/commands/session_commands.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "services/monitoring/monitor.h"
 #include "session/ipc/served_cluster.h"
 #include "session/local/container/remote_access.h"
@@ -21,7 +21,7 @@ std::optional<api::ResponseBody> respond_offline(const std::filesystem::path& fo
     const auto* logs = command.get_if<api::ReadLogs>();
     const bool reads_history =
         (logs && logs->after < 0) || command.is<api::ReadSeries>() || command.is<api::DescribeMonitoring>();
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (!reads_history || !disk.exists(folder / monitoring::store_name)) return {};
     const base::SystemClock clock;
     std::promise<api::ResponseBody> promise;

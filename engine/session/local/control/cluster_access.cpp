@@ -1,7 +1,7 @@
 #include "session/local/control/cluster_access.h"
 
 #include "kafka/client/waiting_client.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/context_store.h"
@@ -58,7 +58,7 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
     ::close(*socket);
     const auto owner = load_admin_connection(data_dir);
     if (!owner) return owner.error();
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
 

@@ -2,8 +2,8 @@
 
 #include "base/log.h"
 #include "io/crypto/digest.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/address_registry.h"
@@ -32,7 +32,7 @@ bool is_own_file(const fs::path& path, mode_t type) {
 std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
     if (!is_own_file(data_dir / node_list_name, S_IFREG)) return std::nullopt;
     RegisteredCluster cluster{data_dir.filename(), data_dir, {}, false};
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
         cluster.name = list->cluster;
         for (const NodeList::Node& node : list->nodes)
@@ -61,7 +61,7 @@ void ClusterRegistry::add(const fs::path& data_dir) const {
     const fs::path target = fs::canonical(data_dir, error);
     if (!error) fs::create_directories(root_, error);
     if (!error) {
-        (void)storage::make_private_folder(root_);
+        (void)platform::make_private_folder(root_);
         const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(target.native()));
         fs::create_symlink(target, root_ / fmt::format("{:02x}", fmt::join(digest, "")), error);
     }

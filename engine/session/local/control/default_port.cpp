@@ -2,7 +2,7 @@
 
 #include "base/json/fields.h"
 #include "io/net/address.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/topology/address_registry.h"
 
 #include <boost/json.hpp>
@@ -46,7 +46,7 @@ DefaultPortFile::DefaultPortFile(const std::filesystem::path& state_dir)
 
 std::optional<DefaultPortOwner> DefaultPortFile::owner() const {
     if (std::error_code error; !std::filesystem::exists(file_, error)) return std::nullopt;
-    const auto text = storage::read_private_file(file_);
+    const auto text = platform::read_private_file(file_);
     const auto object = text ? base::parse_object(*text) : std::nullopt;
     StoredPortOwner stored;
     if (!object || !base::read_json(*object, stored, "")) return DefaultPortOwner();
@@ -66,11 +66,11 @@ base::Result<> DefaultPortFile::update(Change change) const {
                            "Cannot assign localhost:9092, because there is no state folder. Set HOME.");
     std::error_code ignored; // Writing reports the problem.
     std::filesystem::create_directories(file_.parent_path(), ignored);
-    const storage::DirectoryLock lock(file_.parent_path());
+    const platform::DirectoryLock lock(file_.parent_path());
     const std::optional<DefaultPortOwner> next = change();
     if (!next) return {};
     const auto object = base::to_json(StoredPortOwner{next->data_dir.string(), next->temporary});
-    return storage::write_private_file(file_, boost::json::serialize(object) + '\n');
+    return platform::write_private_file(file_, boost::json::serialize(object) + '\n');
 }
 
 base::Result<> DefaultPortFile::assign(const std::filesystem::path& data_dir, bool temporary) const {

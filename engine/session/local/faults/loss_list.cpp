@@ -43,21 +43,21 @@ PartitionLossState loss_state_from_json(const json::value& from) {
 
 } // namespace
 
-base::Result<> save_losses(storage::Disk& disk, const std::filesystem::path& data_dir,
+base::Result<> save_losses(platform::Disk& disk, const std::filesystem::path& data_dir,
                            const std::vector<PartitionLossState>& partitions) {
     json::array rows;
     for (const PartitionLossState& entry : partitions) rows.push_back(loss_state_to_json(entry));
     const json::object root{{"version", loss_list_version}, {"partitions", std::move(rows)}};
     const std::string text = json::serialize(root) + "\n";
-    return storage::replace_file(disk, data_dir / loss_list_name, base::as_bytes(text), true);
+    return platform::replace_file(disk, data_dir / loss_list_name, base::as_bytes(text), true);
 }
 
-base::Result<std::vector<PartitionLossState>> load_losses(storage::Disk& disk,
+base::Result<std::vector<PartitionLossState>> load_losses(platform::Disk& disk,
                                                           const std::filesystem::path& data_dir) {
     std::vector<PartitionLossState> partitions;
     const auto path = data_dir / loss_list_name;
     if (!disk.exists(path)) return partitions;
-    const auto content = storage::read_file(disk, path);
+    const auto content = platform::read_file(disk, path);
     if (!content) return content.error();
     try {
         const json::value root = json::parse(base::as_text(*content));

@@ -4,7 +4,7 @@
 // restart are checked against it. Any thread; reads and writes a file.
 
 #include "api/rows/rows.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 namespace local {
 
@@ -20,10 +20,10 @@ struct PartitionLossState {
 };
 
 /// Replaces the file atomically and durably.
-base::Result<> save_losses(storage::Disk& disk, const std::filesystem::path& data_dir,
+base::Result<> save_losses(platform::Disk& disk, const std::filesystem::path& data_dir,
                            const std::vector<PartitionLossState>& partitions);
 /// Returns an empty list if there is no file. Fails if the file cannot be read.
-base::Result<std::vector<PartitionLossState>> load_losses(storage::Disk& disk,
+base::Result<std::vector<PartitionLossState>> load_losses(platform::Disk& disk,
                                                           const std::filesystem::path& data_dir);
 
 } // namespace local

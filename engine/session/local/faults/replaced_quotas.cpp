@@ -1,7 +1,7 @@
 #include "session/local/faults/replaced_quotas.h"
 
 #include "base/log.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/cluster_context.h"
 
 #include <boost/json.hpp>
@@ -65,7 +65,7 @@ void drop_changed_quotas(ReplacedQuotas& quotas, QuotaValues current) {
 base::Result<ReplacedQuotas> load_replaced_quotas(const std::filesystem::path& data_dir) {
     ReplacedQuotas quotas;
     if (std::error_code error; !exists(data_dir / replaced_quotas_file, error) && !error) return quotas;
-    const auto text = storage::read_private_file(data_dir / replaced_quotas_file);
+    const auto text = platform::read_private_file(data_dir / replaced_quotas_file);
     if (!text) return text.error();
     boost::system::error_code error;
     const auto list = boost::json::try_value_to<QuotaList>(boost::json::parse(*text, error));
@@ -83,7 +83,7 @@ base::Result<> save_replaced_quotas(const std::filesystem::path& data_dir, const
     if (std::error_code error; quotas.empty() && (remove(path, error) || !error)) return {};
     QuotaList list;
     for (const auto& [key, quota] : quotas) list.emplace_back(key, quota.former, quota.replacements);
-    return storage::write_private_file(path, boost::json::serialize(boost::json::value_from(list)));
+    return platform::write_private_file(path, boost::json::serialize(boost::json::value_from(list)));
 }
 
 void restore_replaced_quotas(ClusterContext& cluster, const QuotaValues& declared,

@@ -1,8 +1,8 @@
 #include "session/local/security/account_file.h"
 
 #include "base/log.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/topology/data_format.h"
 
 #include <fmt/format.h>
@@ -12,8 +12,8 @@ namespace {
 
 base::Result<base::JsonObject> read_json_object(const std::filesystem::path& file) {
     constexpr std::size_t max_bytes = 1U << 30U; // The same limit as the gateway uses for its store.
-    storage::PosixDisk disk;
-    const auto content = storage::read_file(disk, file, max_bytes);
+    platform::PosixDisk disk;
+    const auto content = platform::read_file(disk, file, max_bytes);
     if (!content) return content.error();
     auto object = base::parse_object(base::as_text(*content));
     if (!object)
@@ -43,7 +43,7 @@ base::Result<base::JsonObject> read_account_file(const std::filesystem::path& da
 base::Result<> write_account_file(const std::filesystem::path& data_dir, base::JsonObject document) {
     document.erase("iam");
     if (const auto stored = read_account_file(data_dir); stored && *stored == document) return {};
-    return storage::write_private_file(data_dir / account_file, base::json_text(document));
+    return platform::write_private_file(data_dir / account_file, base::json_text(document));
 }
 
 base::Result<std::string> load_account_document(const std::filesystem::path& data_dir) {

@@ -1,6 +1,6 @@
 #include "session/local/security/admin_connection.h"
 
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/secrets.h"
 #include "session/local/topology/node_list.h"
@@ -25,7 +25,7 @@ std::vector<net::Endpoint> listener_endpoints(const NodeList& list, std::string_
 } // namespace
 
 std::vector<net::Endpoint> load_broker_endpoints(const std::filesystem::path& data_dir, bool uses_tls) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list || !list->layout) return {};
     return listener_endpoints(*list, uses_tls ? node::nodes_listener : node::plaintext_listener);
@@ -42,7 +42,7 @@ LibrdkafkaSettings settings_for_tls(const std::filesystem::path& authority,
 
 base::Result<std::optional<AdminConnectionConfig>>
 load_admin_connection(const std::filesystem::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
     if (!list->layout || !is_in_cluster_tls(*list->layout)) return std::nullopt;

@@ -2,8 +2,8 @@
 
 #include "api/rows/remote_store.h"
 #include "base/topics/service_topics.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "metrics/documents.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/topology/data_format.h"
@@ -41,7 +41,7 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
             approvals.push_back(remote_store_approval(data_dir, *layout.tiered_storage));
     };
     if (const auto layout = load_document(document)) add(*layout);
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
         for (const auto& layout : {list->layout, list->document})
             if (layout) add(*layout);
@@ -52,7 +52,7 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
 }
 
 std::vector<api::Approval> monitoring_approvals(const fs::path& data_dir) {
-    const auto text = storage::read_private_file(data_dir / monitoring::settings_name);
+    const auto text = platform::read_private_file(data_dir / monitoring::settings_name);
     const auto settings = text ? metrics::parse_settings(*text) : text.error();
     return settings ? monitoring::approvals_needed(*settings, data_dir) : std::vector<api::Approval>();
 }

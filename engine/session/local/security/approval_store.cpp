@@ -2,8 +2,8 @@
 
 #include "base/log.h"
 #include "io/crypto/digest.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/topology/address_registry.h"
 
 #include <algorithm>
@@ -137,9 +137,9 @@ api::ApprovalStatus ApprovalStore::status_of(api::Approval approval) const {
 }
 
 base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) const {
-    if (storage::PosixDisk disk; approved && !disk.exists(approval.folder)) {
+    if (platform::PosixDisk disk; approved && !disk.exists(approval.folder)) {
         if (auto made = disk.make_folder(approval.folder); !made) return made;
-        storage::restrict_to_owner(approval.folder);
+        platform::restrict_to_owner(approval.folder);
     }
     if (root_.empty())
         return base::Error(
@@ -157,8 +157,8 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
                                        "XDG_STATE_HOME.",
                                        root_.string(), error.message()));
     if (!approved) return {};
-    if (const auto hidden = storage::make_private_folder(root_); !hidden) return hidden;
-    return storage::write_private_file(file, {});
+    if (const auto hidden = platform::make_private_folder(root_); !hidden) return hidden;
+    return platform::write_private_file(file, {});
 }
 
 void ApprovalStore::grant(const api::Approval& approval) const {
@@ -176,7 +176,7 @@ void ApprovalStore::pin(const api::Approval& approval, std::string_view fingerpr
     if (root_.empty() || !fs::exists(file, error)) return;
     record_use(file);
     if (fingerprint.empty()) return fs::resize_file(file, 0, error); // This works on a full disk.
-    if (const auto saved = storage::write_private_file(file, fingerprint); !saved)
+    if (const auto saved = platform::write_private_file(file, fingerprint); !saved)
         base::log::warn("cluster", "a change of the code in {} will not need a new approval: {}",
                         approval.folder, saved.error().detail);
 }
@@ -184,7 +184,7 @@ void ApprovalStore::pin(const api::Approval& approval, std::string_view fingerpr
 std::jthread ApprovalStore::begin_use(const api::Approval& approval, std::string_view fingerprint,
                                       const std::vector<fs::path>& paths) const {
     const fs::path file = file_of(approval);
-    const auto pinned = storage::read_private_file(file);
+    const auto pinned = platform::read_private_file(file);
     if (pinned && fingerprint.starts_with(*pinned) &&
         (fingerprint == *pinned || !changed_since_last_use(file, approval.folder, paths)))
         pin(approval, {});

@@ -2,8 +2,8 @@
 
 #include "base/log.h"
 #include "io/crypto/sealed_blocks.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/data_dir.h"
 #include "session/local/tiered/remote_encryption.h"
 
@@ -56,7 +56,7 @@ base::Result<crypto::SecretKey> AtRest::load_master_key() const {
             fmt::format(
                 "The master key {} is missing, and without it nothing in {} can be read. Nothing was changed",
                 master_key_.place.file, data_dir_.string()));
-    const auto text = storage::read_private_file(master_key_.place.file);
+    const auto text = platform::read_private_file(master_key_.place.file);
     if (!text) return text.error();
     auto key = crypto::SecretKey::parse(*text);
     if (!key) return Error(key.error(), fmt::format("{}: {}", master_key_.place.file, key.error().detail));
@@ -68,7 +68,7 @@ base::Result<crypto::SecretKey> AtRest::load_or_create_master() const {
     std::error_code error;
     if (master_key_.place.file.empty() || fs::exists(master_key_.place.file, error)) return load_master_key();
     const auto key = crypto::SecretKey::random();
-    if (auto written = storage::write_private_file(master_key_.place.file, key.text()); !written)
+    if (auto written = platform::write_private_file(master_key_.place.file, key.text()); !written)
         return written.error();
     return key;
 }
@@ -76,7 +76,7 @@ base::Result<crypto::SecretKey> AtRest::load_or_create_master() const {
 base::Result<crypto::Keyring> AtRest::read() const {
     const auto key = load_master_key();
     if (!key) return key.error();
-    const auto text = storage::read_private_file(file_);
+    const auto text = platform::read_private_file(file_);
     if (!text) return text.error();
     auto ring = crypto::Keyring::parse(*text, *key);
     if (!ring)
@@ -92,10 +92,10 @@ base::Result<crypto::Keyring> AtRest::open() const {
         return reachable.error();
     const auto key = load_or_create_master();
     if (!key) return key.error();
-    if (auto made = storage::make_private_folder(file_.parent_path()); !made) return made.error();
+    if (auto made = platform::make_private_folder(file_.parent_path()); !made) return made.error();
     if (auto noted = save_key_location(); !noted) return noted.error();
     crypto::Keyring ring(*key, clock_.wall_ms());
-    if (auto written = storage::write_private_file(file_, ring.text()); !written) return written.error();
+    if (auto written = platform::write_private_file(file_, ring.text()); !written) return written.error();
     return ring;
 }
 
@@ -103,12 +103,12 @@ base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(crypto:
     if (!is_encrypted())
         return Error(ErrorCategory::not_found,
                      fmt::format("The cluster in {} is not encrypted", data_dir_.string()));
-    const storage::DirectoryLock lock(file_.parent_path());
+    const platform::DirectoryLock lock(file_.parent_path());
     auto ring = read();
     if (!ring) return ring.error();
     ring->delete_due(clock_.wall_ms());
     if (auto changed = with(*ring); !changed) return changed;
-    return storage::write_private_file(file_, ring->text());
+    return platform::write_private_file(file_, ring->text());
 }
 
 base::Result<> AtRest::change_key(const api::ChangeKey& command) const {
@@ -136,7 +136,7 @@ base::Result<> AtRest::change_key(const api::ChangeKey& command) const {
 base::Result<> AtRest::save_key_location() const {
     const api::MasterKeyLocation& place = master_key_.place;
     std::error_code error;
-    return storage::write_private_file(
+    return platform::write_private_file(
         data_dir_ / master_key_location_file,
         (place.entry.empty() ? fs::absolute(place.file, error).string() : place.entry) + '\n');
 }
@@ -144,7 +144,7 @@ base::Result<> AtRest::save_key_location() const {
 std::optional<api::AtRestRow> AtRest::row() const {
     if (!is_encrypted()) return std::nullopt;
     api::AtRestRow result;
-    if (const auto line = storage::read_private_file(data_dir_ / master_key_location_file))
+    if (const auto line = platform::read_private_file(data_dir_ / master_key_location_file))
         (line->starts_with('/') ? result.master.file : result.master.entry) =
             line->substr(0, line->rfind('\n'));
     const auto ring = read();
@@ -177,13 +177,13 @@ namespace {
 constexpr std::string_view rewritten_suffix = ".rewritten";
 
 /// Atomic: the new file replaces the old one only when it is complete.
-base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const fs::path& path) {
+base::Result<> rewrite_file(platform::Disk& source, platform::Disk& target, const fs::path& path) {
     constexpr std::size_t at_once = 1U << 20U;
     fs::path beside = path;
     beside += rewritten_suffix;
-    const auto from = source.open(path, storage::OpenMode::read);
+    const auto from = source.open(path, platform::OpenMode::read);
     if (!from) return from.error();
-    const auto to = target.open(beside, storage::OpenMode::truncate);
+    const auto to = target.open(beside, platform::OpenMode::truncate);
     if (!to) return to.error();
     std::vector<base::Byte> bytes(at_once);
     for (std::uint64_t at = 0;;) {
@@ -202,8 +202,8 @@ base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const 
 }
 
 /// Fails unless every byte of the file can be read.
-base::Result<> read_to_end(storage::Disk& disk, const fs::path& path) {
-    const auto file = disk.open(path, storage::OpenMode::read);
+base::Result<> read_to_end(platform::Disk& disk, const fs::path& path) {
+    const auto file = disk.open(path, platform::OpenMode::read);
     if (!file) return file.error();
     std::vector<base::Byte> bytes(1U << 20U);
     for (std::uint64_t at = 0;;) {
@@ -214,8 +214,8 @@ base::Result<> read_to_end(storage::Disk& disk, const fs::path& path) {
     }
 }
 
-base::Result<std::vector<base::Byte>> read_encryption_header(storage::Disk& plain, const fs::path& path) {
-    const auto file = plain.open(path, storage::OpenMode::read);
+base::Result<std::vector<base::Byte>> read_encryption_header(platform::Disk& plain, const fs::path& path) {
+    const auto file = plain.open(path, platform::OpenMode::read);
     std::vector<base::Byte> head(crypto::SealedBlocks::head);
     const auto got = file ? (*file)->pread(head, 0) : file.error();
     if (!got) return got.error();
@@ -224,12 +224,12 @@ base::Result<std::vector<base::Byte>> read_encryption_header(storage::Disk& plai
 }
 
 /// Returns nullopt for a file that is unencrypted or deleted.
-std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
+std::optional<std::uint32_t> key_of_file(platform::Disk& plain, const fs::path& path) {
     if (const auto head = read_encryption_header(plain, path)) return crypto::SealedBlocks::key_id(*head);
     return plain.exists(path) ? std::optional(AtRest::unreadable) : std::nullopt;
 }
 
-bool is_node_folder(const storage::DirectoryEntry& entry) {
+bool is_node_folder(const platform::DirectoryEntry& entry) {
     return entry.name.starts_with("broker-") || entry.name.starts_with("controller-");
 }
 
@@ -252,7 +252,7 @@ public:
         if (!remote) return remote.error();
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
-        for (const storage::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries)
             if (entry.directory && (goal_ == Goal::decrypt || is_node_folder(entry)))
                 if (auto done = folder(data_dir_ / entry.name); !done) return done.error();
         return count_;
@@ -278,7 +278,7 @@ private:
     base::Result<> folder(const fs::path& path) {
         const auto entries = plain_.list(path);
         if (!entries) return unreadable(path, entries.error());
-        for (const storage::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries)
             if (auto done = entry.directory ? folder(path / entry.name) : file(path / entry.name, entry.size);
                 !done)
                 return done;
@@ -288,7 +288,7 @@ private:
         if (path.native().ends_with(rewritten_suffix)) return plain_.remove(path); // Left by a crash.
         if (size == 0 || !encrypted_.encrypts(path)) return {};
         if (goal_ == Goal::verify) {
-            const auto opened = encrypted_.open(path, storage::OpenMode::read);
+            const auto opened = encrypted_.open(path, platform::OpenMode::read);
             return opened ? base::Result<>() : opened.error();
         }
         const auto head = read_encryption_header(plain_, path);
@@ -313,7 +313,7 @@ private:
     const fs::path data_dir_;
     const Goal goal_;
     const crypto::Keyring ring_;
-    storage::PosixDisk plain_;
+    platform::PosixDisk plain_;
     EncryptedDisk encrypted_;
     AtRest::ProgressCallback on_progress_;
     std::size_t count_ = 0;
@@ -352,14 +352,14 @@ base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
 
 std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view nodes) const {
     std::map<std::uint32_t, std::int64_t> files;
-    storage::PosixDisk plain;
+    platform::PosixDisk plain;
     for (std::vector<fs::path> folders{data_dir_}; !folders.empty();) {
         const fs::path folder = std::move(folders.back());
         folders.pop_back();
         const auto entries = plain.list(folder);
         if (!entries && plain.exists(folder)) ++files[unreadable];
         if (!entries) continue;
-        for (const storage::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries)
             if (folder == data_dir_ && (!is_node_folder(entry) || !entry.name.starts_with(nodes)))
                 continue;
             else if (entry.directory)
@@ -404,7 +404,7 @@ base::Result<> AtRest::check_readable() const {
 }
 
 base::Result<> AtRest::re_encrypt() const {
-    storage::PosixDisk plain;
+    platform::PosixDisk plain;
     const auto lock = DataDir(plain, data_dir_).lock();
     if (!lock) return lock.error();
     auto ring = read();
@@ -416,7 +416,7 @@ base::Result<> AtRest::re_encrypt() const {
 
 base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest& keys) {
     if (!keys.is_encrypted()) return std::size_t{0};
-    storage::PosixDisk plain;
+    platform::PosixDisk plain;
     const auto lock = DataDir(plain, data_dir).lock();
     if (!lock) return lock.error();
     if (!keys.is_encrypted()) return std::size_t{0}; // Another process has already decrypted it.

@@ -38,14 +38,14 @@ base::Result<> AuditLog::roll() {
 base::Result<> AuditLog::append(const std::string& lines) {
     if (lines.empty()) return {};
     const std::lock_guard lock(mutex_);
-    auto opened = disk_.open(file(0), storage::OpenMode::create);
+    auto opened = disk_.open(file(0), platform::OpenMode::create);
     if (!opened) return opened.error();
     auto size = (*opened)->size();
     if (!size) return size.error();
     if (*size > 0 && *size + lines.size() > limits_.file_bytes) {
         opened->reset();
         if (const auto rolled = roll(); !rolled) return rolled;
-        opened = disk_.open(file(0), storage::OpenMode::create);
+        opened = disk_.open(file(0), platform::OpenMode::create);
         if (!opened) return opened.error();
         size = 0;
     }

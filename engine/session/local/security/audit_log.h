@@ -5,7 +5,7 @@
 // disk. Thread: the control thread submits, and the disk pool writes.
 
 #include "api/events/events.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <filesystem>
 #include <memory>
@@ -23,7 +23,7 @@ public:
         std::uint64_t file_bytes = 4 << 20;
         int files = 4; ///< The number of files kept, including the current one.
     };
-    AuditLog(storage::Disk& disk, std::filesystem::path folder, Limits limits)
+    AuditLog(platform::Disk& disk, std::filesystem::path folder, Limits limits)
         : disk_(disk), folder_(std::move(folder)), limits_(limits) {}
 
     /// Formats the AccessRefused events, and ignores all others.
@@ -36,7 +36,7 @@ private:
     std::filesystem::path file(int number) const;
     base::Result<> roll();
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     const std::filesystem::path folder_;
     const Limits limits_;
     std::mutex mutex_;

@@ -2,8 +2,8 @@
 
 #include "api/commands/security_commands.h"
 #include "kafka/security/principal_rules.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/security/client_files.h"
 
 namespace local {
@@ -77,10 +77,10 @@ struct CertificateHandlers {
         return api::Done{};
     }
     Body operator()(const api::ImportCa& command) const {
-        storage::PosixDisk disk;
-        const auto certificates = storage::read_file(disk, command.certificate_file, 1U << 20U);
+        platform::PosixDisk disk;
+        const auto certificates = platform::read_file(disk, command.certificate_file, 1U << 20U);
         if (!certificates) return api::Failed(certificates.error());
-        const auto key = storage::read_private_file(command.key_file);
+        const auto key = platform::read_private_file(command.key_file);
         if (!key) return api::Failed(key.error());
         const auto done = secrets.import_authority({std::string(base::as_text(*certificates)), *key});
         return done ? Body(api::Done{}) : api::Failed(done.error());
@@ -99,7 +99,7 @@ private:
     }
     template <class Write>
     Body export_files(const std::string& folder, Write write) const {
-        const auto trusted = storage::read_private_file(secrets.trusted());
+        const auto trusted = platform::read_private_file(secrets.trusted());
         if (!trusted) return api::Failed(trusted.error());
         auto files = write(*trusted);
         if (!files) return api::Failed(files.error());

@@ -1,8 +1,8 @@
 #include "session/local/security/client_files.h"
 
 #include "io/crypto/pkcs12.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -41,7 +41,7 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
         if (auto added = add_store(files, name + ".p12", crypto::key_store(identity, name, password)); !added)
             return added.error();
         // Another client in this folder may open ca.p12 with another password.
-        const auto there = storage::read_private_file(folder / "ca.p12");
+        const auto there = platform::read_private_file(folder / "ca.p12");
         const bool own = there && !crypto::can_open_store(base::as_bytes(*there), password);
         if (auto added =
                 add_store(files, own ? name + "-ca.p12" : "ca.p12", crypto::trust_store(trusted, password));
@@ -51,7 +51,7 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
     if (auto written = write_trusted_file(folder, trusted); !written) return written.error();
     std::vector<std::string> names;
     for (const ClientFile& file : files) {
-        if (auto written = storage::write_private_file(folder / file.name, file.content); !written)
+        if (auto written = platform::write_private_file(folder / file.name, file.content); !written)
             return written.error();
         names.push_back(file.name);
     }
@@ -109,13 +109,13 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
-    if (const auto store = storage::read_private_file(folder / (name + ".p12"));
+    if (const auto store = platform::read_private_file(folder / (name + ".p12"));
         store && password == default_store_password &&
         !crypto::can_open_store(base::as_bytes(*store), password))
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 has a different password. Specify it with --password-stdin.", name));
-    const auto kept = storage::read_private_file(folder / (name + ".pem"));
+    const auto kept = platform::read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const crypto::Identity identity{certificate, crypto::extract_private_key(*kept)};
     if (auto fits = crypto::check_identity(identity, facts->period.from); !fits)
@@ -125,16 +125,16 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
 }
 
 base::Result<> write_trusted_file(const fs::path& folder, const std::string& trusted) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const fs::path file = folder / "ca.pem";
-    if (const auto there = storage::read_file(disk, file); there && base::as_text(*there) != trusted) {
+    if (const auto there = platform::read_file(disk, file); there && base::as_text(*there) != trusted) {
         if (disk.exists(folder / "ca.key"))
             return base::Error(base::ErrorCategory::invalid_argument,
                                file.string() + " is the certificate of another CA. Choose another folder.");
         const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
         if (auto moved = disk.rename(file, kept); !moved) return moved;
     }
-    return storage::write_private_file(file, trusted);
+    return platform::write_private_file(file, trusted);
 }
 
 } // namespace local

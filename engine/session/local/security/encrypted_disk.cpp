@@ -21,7 +21,7 @@ using crypto::SealedBlocks;
 namespace {
 
 /// Reads the file's header, or as much of it as exists.
-base::Result<std::vector<Byte>> read_file_header(storage::File& file) {
+base::Result<std::vector<Byte>> read_file_header(platform::File& file) {
     std::vector<Byte> head(SealedBlocks::head);
     const auto got = file.pread(head, 0);
     if (!got) return got.error();
@@ -34,10 +34,10 @@ bool has_shortened_name(const fs::path& folder) {
     return is_stray_or_deleted(folder) && folder.filename().native().size() == NAME_MAX;
 }
 
-class EncryptedFile final : public storage::File {
+class EncryptedFile final : public platform::File {
 public:
     /// `name` is recorded in a new file. With `check_name`, an existing file must have recorded it.
-    EncryptedFile(std::shared_ptr<storage::File> under, std::shared_ptr<SharedKeyring> keys, fs::path path,
+    EncryptedFile(std::shared_ptr<platform::File> under, std::shared_ptr<SharedKeyring> keys, fs::path path,
                   std::string name, bool check_name)
         : underlying_(std::move(under)), keys_(std::move(keys)), path_(std::move(path)),
           name_(std::move(name)), check_name_(check_name) {}
@@ -71,7 +71,7 @@ private:
                             path_.string(), at, path_.parent_path().string())};
     }
 
-    const std::shared_ptr<storage::File> underlying_;
+    const std::shared_ptr<platform::File> underlying_;
     const std::shared_ptr<SharedKeyring> keys_;
     std::shared_mutex mutex_;            ///< Prevents reads of a page that is being replaced.
     std::optional<SealedBlocks> blocks_; ///< None while the file is empty.
@@ -246,21 +246,21 @@ bool EncryptedDisk::encrypts(const fs::path& path) const {
     return keys_ && path.parent_path() != data_dir_ && path.filename().native().find("meta.properties") != 0;
 }
 
-base::Result<std::shared_ptr<storage::File>> EncryptedDisk::open(const fs::path& path,
-                                                                 storage::OpenMode mode) {
+base::Result<std::shared_ptr<platform::File>> EncryptedDisk::open(const fs::path& path,
+                                                                 platform::OpenMode mode) {
     auto file = underlying_.open(path, mode);
     if (!file || !encrypts(path)) return file;
     const auto head = read_file_header(**file);
     if (!head) return head.error();
-    const bool any_file = accept_ == Accept::any_file && mode == storage::OpenMode::read;
+    const bool any_file = accept_ == Accept::any_file && mode == platform::OpenMode::read;
     if (any_file && !SealedBlocks::key_id(*head)) return file;
     // No page can be decrypted if the header was never written, so truncate the file to zero.
-    if (mode != storage::OpenMode::read && !head->empty() && SealedBlocks::is_unwritten(*head))
+    if (mode != platform::OpenMode::read && !head->empty() && SealedBlocks::is_unwritten(*head))
         if (const auto emptied = (*file)->truncate(0); !emptied) return emptied.error();
     auto encrypted = std::make_shared<EncryptedFile>(std::move(*file), keys_, path, recorded_name(path),
                                                      !any_file && !has_shortened_name(path.parent_path()));
     if (const auto accepted = encrypted->apply_file_header(*head); !accepted) return accepted.error();
-    return std::shared_ptr<storage::File>(std::move(encrypted));
+    return std::shared_ptr<platform::File>(std::move(encrypted));
 }
 
 /// The partition folder and the file name, without the suffixes that renaming adds or removes. The node is
@@ -280,13 +280,13 @@ std::string EncryptedDisk::recorded_name(const fs::path& path) const {
     return folder + '/' + file;
 }
 
-base::Result<std::vector<storage::DirectoryEntry>> EncryptedDisk::list_with_sizes(const fs::path& folder,
+base::Result<std::vector<platform::DirectoryEntry>> EncryptedDisk::list_with_sizes(const fs::path& folder,
                                                                                   std::string_view suffix) {
     auto entries = underlying_.list_with_sizes(folder, suffix);
     if (!entries || !keys_) return entries;
-    for (storage::DirectoryEntry& entry : *entries) {
+    for (platform::DirectoryEntry& entry : *entries) {
         if (entry.directory || entry.size == 0 || !encrypts(folder / entry.name)) continue;
-        const auto file = underlying_.open(folder / entry.name, storage::OpenMode::read);
+        const auto file = underlying_.open(folder / entry.name, platform::OpenMode::read);
         if (!file) continue; // Deleted in the meantime or unreadable; keep the raw size.
         const auto head = read_file_header(**file);
         if (head && SealedBlocks::key_id(*head)) entry.size = SealedBlocks::plaintext_size(entry.size);

@@ -1,11 +1,11 @@
 #pragma once
-// A storage::Disk that encrypts everything written through it: segments, indexes, snapshots, checkpoints and
+// A platform::Disk that encrypts everything written through it: segments, indexes, snapshots, checkpoints and
 // the metadata log. Each file records its name, and a file that is unencrypted or was written under another
 // name is rejected with `io` (decision 0035). meta.properties and the files directly in the
 // data folder stay unencrypted, because they identify the cluster before a key is available. Threads: as
-// storage::Disk. Format: io/crypto/sealed_blocks.h.
+// platform::Disk. Format: io/crypto/sealed_blocks.h.
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include "io/crypto/keyring.h"
 
@@ -38,13 +38,13 @@ private:
     crypto::Keyring ring_;
 };
 
-class EncryptedDisk final : public storage::Disk {
+class EncryptedDisk final : public platform::Disk {
 public:
     enum class Accept {
         own_files, ///< Only files that were encrypted under their present name.
         any_file,  ///< Any file can be opened for reading. This is for converting a folder.
     };
-    explicit EncryptedDisk(storage::Disk& under, Accept accept = Accept::own_files)
+    explicit EncryptedDisk(platform::Disk& under, Accept accept = Accept::own_files)
         : underlying_(under), accept_(accept) {}
 
     /// Enables encryption of the files below `data_dir`. REQUIRES: no file is open.
@@ -52,42 +52,42 @@ public:
     /// Null if encryption is not enabled.
     const std::shared_ptr<SharedKeyring>& keys() const { return keys_; }
 
-    base::Duration injected_latency(const storage::fs::path& folder) override {
+    base::Duration injected_latency(const std::filesystem::path& folder) override {
         return underlying_.injected_latency(folder);
     }
-    base::Result<std::shared_ptr<storage::File>> open(const storage::fs::path& path,
-                                                      storage::OpenMode mode) override;
+    base::Result<std::shared_ptr<platform::File>> open(const std::filesystem::path& path,
+                                                      platform::OpenMode mode) override;
     bool near_open_file_limit() override { return underlying_.near_open_file_limit(); }
-    bool exists(const storage::fs::path& path) override { return underlying_.exists(path); }
-    base::Result<std::vector<storage::DirectoryEntry>> list(const storage::fs::path& folder) override {
+    bool exists(const std::filesystem::path& path) override { return underlying_.exists(path); }
+    base::Result<std::vector<platform::DirectoryEntry>> list(const std::filesystem::path& folder) override {
         return list_with_sizes(folder, {});
     }
-    base::Result<std::vector<storage::DirectoryEntry>> list_with_sizes(const storage::fs::path& folder,
+    base::Result<std::vector<platform::DirectoryEntry>> list_with_sizes(const std::filesystem::path& folder,
                                                                        std::string_view suffix) override;
-    base::Result<> make_folder(const storage::fs::path& folder) override {
+    base::Result<> make_folder(const std::filesystem::path& folder) override {
         return underlying_.make_folder(folder);
     }
-    base::Result<> rename(const storage::fs::path& from, const storage::fs::path& to) override {
+    base::Result<> rename(const std::filesystem::path& from, const std::filesystem::path& to) override {
         return underlying_.rename(from, to);
     }
-    base::Result<> remove(const storage::fs::path& path) override { return underlying_.remove(path); }
-    base::Result<> sync_folder(const storage::fs::path& folder) override {
+    base::Result<> remove(const std::filesystem::path& path) override { return underlying_.remove(path); }
+    base::Result<> sync_folder(const std::filesystem::path& folder) override {
         return underlying_.sync_folder(folder);
     }
-    base::Result<> sync_all(const storage::fs::path& folder) override { return underlying_.sync_all(folder); }
-    base::Result<storage::Space> space(const storage::fs::path& folder) override {
+    base::Result<> sync_all(const std::filesystem::path& folder) override { return underlying_.sync_all(folder); }
+    base::Result<platform::Space> space(const std::filesystem::path& folder) override {
         return underlying_.space(folder);
     }
-    base::Result<std::unique_ptr<storage::Lock>> lock(const storage::fs::path& path) override {
+    base::Result<std::unique_ptr<platform::Lock>> lock(const std::filesystem::path& path) override {
         return underlying_.lock(path);
     }
 
-    bool encrypts(const storage::fs::path& path) const;
+    bool encrypts(const std::filesystem::path& path) const;
 
 private:
-    std::string recorded_name(const storage::fs::path& path) const;
+    std::string recorded_name(const std::filesystem::path& path) const;
 
-    storage::Disk& underlying_;
+    platform::Disk& underlying_;
     const Accept accept_;
     std::shared_ptr<SharedKeyring> keys_; ///< If null, files are not encrypted.
     std::filesystem::path data_dir_;

@@ -4,7 +4,7 @@
 #include "io/crypto/certificates.h"
 #include "io/net/interfaces.h"
 #include "kafka/security/principal_rules.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/security/admin_connection.h"
 
 #include <algorithm>
@@ -55,7 +55,7 @@ Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
 
 /// Reads the file each time, because the CA can be replaced while the cluster runs.
 bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca_file) {
-    const auto ca = storage::read_private_file(ca_file);
+    const auto ca = platform::read_private_file(ca_file);
     return ca && crypto::signed_by(certificate, *ca);
 }
 

@@ -1,6 +1,6 @@
 #include "session/local/security/secrets.h"
 
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/topology/kafka_export.h"
 
 #include <algorithm>
@@ -57,14 +57,14 @@ bool same_names(std::vector<std::string> some, std::vector<std::string> others) 
 base::Result<> write_identity(const fs::path& certificates, const fs::path& key,
                               const crypto::Identity& identity) {
     // Write the key first. A concurrent reader that sees a mismatched pair reads again.
-    if (auto done = storage::write_private_file(key, identity.key); !done) return done;
-    return storage::write_private_file(certificates, identity.certificates);
+    if (auto done = platform::write_private_file(key, identity.key); !done) return done;
+    return platform::write_private_file(certificates, identity.certificates);
 }
 
 base::Result<crypto::Identity> read_identity(const fs::path& certificates, const fs::path& key) {
-    auto text = storage::read_private_file(certificates);
+    auto text = platform::read_private_file(certificates);
     if (!text) return text.error();
-    auto secret = storage::read_private_file(key);
+    auto secret = platform::read_private_file(key);
     if (!secret) return secret.error();
     return crypto::Identity{std::move(*text), std::move(*secret)};
 }
@@ -74,7 +74,7 @@ base::Result<> remove_nodes_signed_by(const fs::path& folder, const std::string&
     std::error_code error;
     for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
-        const auto text = storage::read_private_file(at->path());
+        const auto text = platform::read_private_file(at->path());
         const auto info = text ? crypto::describe(*text) : text.error();
         if (!info || !info->node || !crypto::signed_by(*text, ca)) continue;
         for (const fs::path& file : {fs::path(at->path()).replace_extension(".key"), at->path()})
@@ -103,8 +103,8 @@ fs::path Secrets::client_authorities() const {
 }
 
 base::Result<> Secrets::prepare() {
-    if (auto made = storage::make_private_folder(folder_); !made) return made;
-    const storage::DirectoryLock lock(folder_);
+    if (auto made = platform::make_private_folder(folder_); !made) return made;
+    const platform::DirectoryLock lock(folder_);
     if (exists()) {
         const auto ready = signer();
         return ready ? base::Result<>() : ready.error();
@@ -121,11 +121,11 @@ base::Result<> Secrets::install_ca(const crypto::Identity& made) {
     const auto list =
         crypto::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
     if (!list) return list.error();
-    if (auto done = storage::make_private_folder(folder_ / "issued"); !done) return done;
-    if (auto done = storage::write_private_file(folder_ / "ca.key", made.key); !done) return done;
-    if (auto done = storage::write_private_file(revocations(), *list); !done) return done;
+    if (auto done = platform::make_private_folder(folder_ / "issued"); !done) return done;
+    if (auto done = platform::write_private_file(folder_ / "ca.key", made.key); !done) return done;
+    if (auto done = platform::write_private_file(revocations(), *list); !done) return done;
     if (auto done = write_trusted(made.certificates); !done) return done;
-    return storage::write_private_file(authority(), made.certificates);
+    return platform::write_private_file(authority(), made.certificates);
 }
 
 base::Result<> Secrets::write_trusted(const std::string& own) const {
@@ -133,11 +133,11 @@ base::Result<> Secrets::write_trusted(const std::string& own) const {
     std::error_code error;
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".signers") continue;
-        const auto more = storage::read_private_file(at->path());
+        const auto more = platform::read_private_file(at->path());
         if (!more) return more.error();
         if (all.find(*more) == std::string::npos) all += '\n' + *more;
     }
-    return storage::write_private_file(trusted(), all);
+    return platform::write_private_file(trusted(), all);
 }
 
 base::Result<crypto::Identity> Secrets::signer() const {
@@ -155,7 +155,7 @@ base::Result<crypto::Identity> Secrets::signer() const {
 
 base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::vector<std::string>& names) {
     Files files{folder_ / (name + ".pem"), folder_ / (name + ".key")};
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
     const base::TimestampMs now = clock_.wall_ms();
@@ -176,7 +176,7 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
     wanted.period = crypto::validity_period(now, node_certificate_validity_days);
     auto made = crypto::issue(*ca, wanted);
     if (!made) return made.error();
-    if (const auto cross = storage::read_private_file(folder_ / cross_certificate_file))
+    if (const auto cross = platform::read_private_file(folder_ / cross_certificate_file))
         made->certificates += *cross;
     if (auto done = write_identity(files.certificates, files.key, *made); !done) return done.error();
     return files;
@@ -200,7 +200,7 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
 // ---- clients
 
 base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wanted) {
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
     auto made = crypto::issue(*ca, wanted);
@@ -219,11 +219,11 @@ fs::path Secrets::account_authority() const {
 base::Result<> Secrets::store_issued(const std::string& certificates) const {
     const auto info = crypto::describe(certificates);
     if (!info) return info.error();
-    return storage::write_private_file(folder_ / "issued" / (info->serial + ".pem"), certificates);
+    return platform::write_private_file(folder_ / "issued" / (info->serial + ".pem"), certificates);
 }
 
 base::Result<std::vector<std::string>> Secrets::revoked() const {
-    const auto list = storage::read_private_file(revocations());
+    const auto list = platform::read_private_file(revocations());
     if (!list) return list.error();
     return crypto::revoked_serials(*list);
 }
@@ -231,16 +231,16 @@ base::Result<std::vector<std::string>> Secrets::revoked() const {
 base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     const auto gone = revoked();
     if (!gone) return gone.error();
-    const auto root = storage::read_private_file(authority());
+    const auto root = platform::read_private_file(authority());
     if (!root) return root.error();
     // Older versions signed a cluster's clients with the account's CA. They are listed too.
-    const auto account_ca = storage::read_private_file(folder_ / account_ca_file);
+    const auto account_ca = platform::read_private_file(folder_ / account_ca_file);
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
          at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
-        const auto text = storage::read_private_file(at->path());
+        const auto text = platform::read_private_file(at->path());
         if (!text) return text.error();
         const auto info = crypto::describe(*text);
         if (info &&
@@ -258,7 +258,7 @@ base::Result<std::map<std::string, crypto::CertificateInfo>> Secrets::nodes() co
     std::error_code error;
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
-        const auto text = storage::read_private_file(at->path());
+        const auto text = platform::read_private_file(at->path());
         if (!text) return text.error();
         auto info = crypto::describe(*text);
         if (info && (info->node || at->path().stem().extension() == ".own"))
@@ -268,7 +268,7 @@ base::Result<std::map<std::string, crypto::CertificateInfo>> Secrets::nodes() co
 }
 
 base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) {
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto all = issued();
     if (!all) return all.error();
     std::size_t count = 0;
@@ -289,13 +289,13 @@ base::Result<> Secrets::write_revocations(const std::vector<std::string>& serial
     const auto ca = signer();
     if (!ca) return ca.error();
     const auto list = crypto::revocation_list(*ca, serials, clock_.wall_ms());
-    return list ? storage::write_private_file(revocations(), *list) : list.error();
+    return list ? platform::write_private_file(revocations(), *list) : list.error();
 }
 
 base::Result<> Secrets::revoke_and_delete_node(const std::string& name) {
     (void)reset_server_certificate(name);
-    const storage::DirectoryLock lock(folder_);
-    const auto text = storage::read_private_file(folder_ / (name + ".pem"));
+    const platform::DirectoryLock lock(folder_);
+    const auto text = platform::read_private_file(folder_ / (name + ".pem"));
     const auto info = text ? crypto::describe(*text) : text.error();
     auto serials = revoked();
     if (!info || !serials) return info ? serials.error() : info.error();
@@ -313,7 +313,7 @@ void Secrets::discard(const std::string& serial) {
 }
 
 base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
     const auto all = issued();
@@ -323,7 +323,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
         return base::Error(
             ErrorCategory::not_found,
             fmt::format("No valid certificate with serial number {} was issued by this cluster", serial));
-    const auto text = storage::read_private_file(folder_ / "issued" / (serial + ".pem"));
+    const auto text = platform::read_private_file(folder_ / "issued" / (serial + ".pem"));
     if (!text) return text.error();
     auto made = crypto::renewed(*ca, *text, crypto::validity_period(clock_.wall_ms(), days));
     if (!made) return made;
@@ -347,8 +347,8 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
             ErrorCategory::invalid_argument,
             "The certificate file also contains a private key. Provide them as two separate files");
     if (auto good = validate_ca(imported, clock_.wall_ms()); !good) return good;
-    if (auto made = storage::make_private_folder(folder_); !made) return made;
-    const storage::DirectoryLock lock(folder_);
+    if (auto made = platform::make_private_folder(folder_); !made) return made;
+    const platform::DirectoryLock lock(folder_);
     if (const auto former = read_identity(authority(), folder_ / "ca.key")) {
         const std::string name = (folder_ / fmt::format("former-ca-{}", clock_.wall_ms())).string();
         if (auto kept = write_identity(name + ".pem", name + ".key", *former); !kept) return kept;
@@ -360,10 +360,10 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
 }
 
 base::Result<> Secrets::join_account(const crypto::Identity& account_ca) {
-    if (auto made = storage::make_private_folder(folder_); !made) return made;
-    const storage::DirectoryLock lock(folder_);
+    if (auto made = platform::make_private_folder(folder_); !made) return made;
+    const platform::DirectoryLock lock(folder_);
     const auto holds = [](const fs::path& file, const std::string& text) {
-        const auto content = storage::read_private_file(file);
+        const auto content = platform::read_private_file(file);
         return content && *content == text;
     };
     std::error_code error, ignored;
@@ -379,7 +379,7 @@ base::Result<> Secrets::join_account(const crypto::Identity& account_ca) {
     for (const auto& [name, text] :
          {std::pair(account_ca_file, account_ca.certificates), std::pair(cross_certificate_file, *cross),
           std::pair(client_cas_file, own->certificates + account_ca.certificates)})
-        if (auto done = storage::write_private_file(folder_ / name, text); !done) return done;
+        if (auto done = platform::write_private_file(folder_ / name, text); !done) return done;
     return install_ca(*own);
 }
 
@@ -397,10 +397,10 @@ base::Result<> Secrets::import_server_certificate(const std::string& name, const
         !good)
         return base::Error(good.error(),
                            "Clients would reject it as a server certificate: " + good.error().detail);
-    const storage::DirectoryLock lock(folder_);
-    const auto own = storage::read_private_file(authority());
+    const platform::DirectoryLock lock(folder_);
+    const auto own = platform::read_private_file(authority());
     if (!own) return own.error();
-    if (auto done = storage::write_private_file(folder_ / (name + ".signers"), authorities); !done)
+    if (auto done = platform::write_private_file(folder_ / (name + ".signers"), authorities); !done)
         return done;
     if (auto done = write_trusted(*own); !done) return done;
     return write_identity(folder_ / (name + ".own.pem"), folder_ / (name + ".own.key"), identity);
@@ -412,19 +412,19 @@ base::Result<> Secrets::reset_authority() {
 }
 
 base::Result<> Secrets::reset_server_certificate(const std::string& name) {
-    const storage::DirectoryLock lock(folder_);
+    const platform::DirectoryLock lock(folder_);
     std::error_code error;
     if (!fs::remove(folder_ / (name + ".own.pem"), error))
         return base::Error(ErrorCategory::not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
     fs::remove(folder_ / (name + ".own.key"), error);
     fs::remove(folder_ / (name + ".signers"), error);
-    const auto own = storage::read_private_file(authority());
+    const auto own = platform::read_private_file(authority());
     return own ? write_trusted(*own) : own.error();
 }
 
 base::Result<crypto::CertificateInfo> Secrets::ca_info() const {
-    const auto text = storage::read_private_file(authority());
+    const auto text = platform::read_private_file(authority());
     return text ? crypto::describe(*text) : text.error();
 }
 

@@ -1,7 +1,7 @@
 #include "session/local/security/trust_stores.h"
 
 #include "io/crypto/pkcs12.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/contexts/files.h"
 #include "session/local/security/client_files.h"
 
@@ -35,7 +35,7 @@ base::Result<std::map<std::string, std::string>> write_trust_stores(const std::f
     for (const auto& [variable, name, text] : {std::tuple{"RIPARIUM_CA", "ca-clusters.pem", authorities},
                                                {"SSL_CERT_FILE", "ca-bundle.pem", bundle},
                                                {"NODE_EXTRA_CA_CERTS", "ca-node.pem", node_extras}}) {
-        if (const auto written = storage::write_private_file(folder / name, text); !written)
+        if (const auto written = platform::write_private_file(folder / name, text); !written)
             return written.error();
         variables[variable] = folder / name;
     }
@@ -49,7 +49,7 @@ base::Result<std::map<std::string, std::string>> write_trust_stores(const std::f
     const auto store = crypto::trust_store(bundle, default_store_password);
     if (!store) return store.error();
     const std::filesystem::path file = folder / "ca-bundle.p12";
-    if (const auto written = storage::write_private_file(file, base::as_text(*store)); !written)
+    if (const auto written = platform::write_private_file(file, base::as_text(*store)); !written)
         return written.error();
 
     variables["JAVA_TOOL_OPTIONS"] =

@@ -5,7 +5,7 @@
 #include "api/commands/security_commands.h"
 #include "api/documents/pipeline_specs.h"
 #include "base/log.h"
-#include "base/process/shell.h"
+#include "base/shell.h"
 #include "base/text.h"
 #include "kafka/broker/broker.h"
 #include "kafka/metadata/configs/config_definition.h"

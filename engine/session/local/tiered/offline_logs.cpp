@@ -48,7 +48,7 @@ Result<OfflineLogs::Replicas> OfflineLogs::open(const metadata::TopicInfo& topic
     for (const base::BrokerId broker : topic.partitions[partition].replicas) {
         const fs::path node = data_dir_ / fmt::format("broker-{}", broker.value), folder = node / name.text();
         if (!disk_.exists(folder)) continue;
-        const auto text = storage::read_file(disk_, folder / storage::partition_metadata_file);
+        const auto text = platform::read_file(disk_, folder / storage::partition_metadata_file);
         if (text && storage::decode_partition_metadata(base::as_text(*text)).value_or(topic.id) != topic.id)
             continue;
         storage::OpenOptions options;
@@ -89,7 +89,7 @@ Result<> OfflineLogs::raise_checkpoint(const storage::Log& log, const char* name
     if (!current) return current.error();
     if (*current >= offset) return {};
     checkpoints_[file][log.partition()] = offset;
-    return storage::replace_file(disk_, file, base::as_bytes(storage::encode_offsets(checkpoints_[file])),
+    return platform::replace_file(disk_, file, base::as_bytes(storage::encode_offsets(checkpoints_[file])),
                                  true);
 }
 

@@ -13,7 +13,7 @@ class OfflineLogs {
 public:
     using Replicas = std::vector<std::unique_ptr<storage::Log>>;
 
-    OfflineLogs(storage::Disk& disk, std::filesystem::path data_dir)
+    OfflineLogs(platform::Disk& disk, std::filesystem::path data_dir)
         : disk_(disk), data_dir_(std::move(data_dir)) {}
 
     /// Opens and recovers the assigned replicas that have a folder, as their brokers would.
@@ -27,7 +27,7 @@ private:
     base::Result<base::Offset> checkpointed(const std::filesystem::path& file,
                                             const storage::TopicPartition& partition);
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     const std::filesystem::path data_dir_;
     base::SystemClock clock_;
     std::map<std::filesystem::path, storage::PartitionOffsets> checkpoints_;

@@ -1,7 +1,7 @@
 #include "session/local/tiered/offline_store.h"
 
 #include "kafka/metadata/remote_log_metadata_topic.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_fence.h"
@@ -14,10 +14,10 @@
 namespace local {
 
 bool may_have_remote_segments(const std::filesystem::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     for (const std::int32_t broker : broker_folders(disk, data_dir))
         if (const auto entries = disk.list(data_dir / fmt::format("broker-{}", broker)))
-            for (const storage::DirectoryEntry& entry : *entries)
+            for (const platform::DirectoryEntry& entry : *entries)
                 if (entry.name.starts_with(metadata::remote_log_metadata_topic)) {
                     // Without tiered storage, a client may have created a topic of that name.
                     const auto list = load_node_list(disk, data_dir);
@@ -27,7 +27,7 @@ bool may_have_remote_segments(const std::filesystem::path& data_dir) {
 }
 
 base::Result<RemoteStoreSpec> spec_of_last_run(const std::filesystem::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
     const auto cluster_id = DataDir(disk, data_dir).cluster_id();

@@ -4,8 +4,8 @@
 #include "kafka/remote_storage/segment_objects.h"
 #include "kafka/remote_storage/stores/folder_store.h"
 #include "kafka/storage/checkpoint_text.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/security/encrypted_disk.h"
 #include "session/local/tiered/offline_logs.h"
 #include "session/local/tiered/offline_store.h"
@@ -77,7 +77,7 @@ bool is_below_log_start(OfflineLogs& logs, const metadata::TopicInfo& topic,
 
 /// Compares the listing with the remote log metadata on `disk`. A rewrite would skip a missing object, whose
 /// backup would then need a key that is gone.
-Result<> check_listing_complete(const RemoteListing& listing, storage::Disk& disk, const fs::path& data_dir) {
+Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& disk, const fs::path& data_dir) {
     if (!listing.raw) return {};
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     OfflineLogs logs(disk, data_dir);
@@ -125,7 +125,7 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
     const auto keys = std::make_shared<SharedKeyring>(ring);
     // Otherwise this continues an interrupted conversion, whose logs cannot be opened.
     if (ring.enforced() && goal != RewriteGoal::decrypt) {
-        storage::PosixDisk plain;
+        platform::PosixDisk plain;
         EncryptedDisk disk(plain);
         disk.enable_encryption(keys, data_dir);
         if (auto complete = check_listing_complete(*listing, disk, data_dir); !complete) return complete;
@@ -151,18 +151,18 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
         if (auto copied = copy_remote_object(source, target, object.key, size); !copied) return copied;
     }
     if (goal != RewriteGoal::encrypt) return {};
-    return storage::write_private_file(data_dir / oldest_remote_key_file, std::to_string(ring.current()));
+    return platform::write_private_file(data_dir / oldest_remote_key_file, std::to_string(ring.current()));
 }
 
 Result<> check_remote_objects_reachable(const fs::path& data_dir) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     return listing ? check_listing_complete(*listing, disk, data_dir) : listing.error();
 }
 
 Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) {
     if (!may_have_remote_segments(data_dir)) return {};
-    const auto oldest = storage::read_private_file(data_dir / oldest_remote_key_file);
+    const auto oldest = platform::read_private_file(data_dir / oldest_remote_key_file);
     if (oldest && key < storage::parse_number<std::uint32_t>(*oldest).value_or(0)) return {};
     return base::Error(
         base::ErrorCategory::invalid_argument,

@@ -23,7 +23,7 @@ namespace {
 /// therefore go straight into place, and the removal of that checkpoint commits them.
 class RemoteRestore {
 public:
-    RemoteRestore(storage::Disk& disk, const fs::path& data_dir)
+    RemoteRestore(platform::Disk& disk, const fs::path& data_dir)
         : disk_(disk), data_dir_(data_dir), logs_(disk, data_dir) {}
 
     Result<> plan(const metadata::ClusterImage& image, const std::vector<std::string>& topics);
@@ -50,7 +50,7 @@ private:
     Result<> check_space();
     Result<> commit(const Replica& replica);
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     const fs::path data_dir_;
     OfflineLogs logs_;
     std::vector<PartitionPlan> partitions_;
@@ -146,19 +146,19 @@ Result<> RemoteRestore::commit(const Replica& replica) {
     const storage::Log& log = *replica.log;
     const fs::path& folder = log.folder();
     const fs::path checkpoint = folder / storage::tier_checkpoint_file;
-    const auto bytes = disk_.exists(checkpoint) ? storage::read_file(disk_, checkpoint, INT32_MAX)
+    const auto bytes = disk_.exists(checkpoint) ? platform::read_file(disk_, checkpoint, INT32_MAX)
                                                 : std::vector<base::Byte>();
     if (!bytes) return bytes.error();
     const auto tier = storage::TierCheckpoint::decode(*bytes);
     const bool is_current = tier && tier->local_start == log.local_log_start_offset();
     if (is_current) {
         const fs::path snapshot = folder / storage::offset_file_name(tier->local_start, ".snapshot");
-        if (auto saved = storage::replace_file(disk_, snapshot, tier->producer_snapshot, true); !saved)
+        if (auto saved = platform::replace_file(disk_, snapshot, tier->producer_snapshot, true); !saved)
             return saved;
     }
     storage::EpochCache epochs;
     for (const auto& entry : log.epochs()) epochs.assign(entry.epoch, entry.start);
-    auto done = storage::replace_file(disk_, folder / "leader-epoch-checkpoint",
+    auto done = platform::replace_file(disk_, folder / "leader-epoch-checkpoint",
                                       base::as_bytes(epochs.encode()), true);
     // The downloaded segments come from several leaders, so one may end in a gap.
     if (done) done = disk_.remove(folder / storage::contiguous_file);
@@ -186,7 +186,7 @@ std::vector<std::string> tiered_topics_in(const metadata::ClusterImage& image) {
 
 } // namespace
 
-Result<std::vector<std::string>> restore_remote_segments(storage::Disk& disk, const fs::path& data_dir,
+Result<std::vector<std::string>> restore_remote_segments(platform::Disk& disk, const fs::path& data_dir,
                                                          const RestoreOptions& options) {
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     const std::vector<std::string> topics = tiered_topics_in(image);

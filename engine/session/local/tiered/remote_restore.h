@@ -2,7 +2,7 @@
 // Copies the remote part of every partition back to its replicas, for the export to Apache Kafka. The store
 // is only read. Any thread that may block. Source: decision 0103.
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <functional>
 #include <stop_token>
@@ -18,7 +18,7 @@ struct RestoreOptions {
 /// Returns the topics that have remote.storage.enable=true. Fails before the first download if the disk is
 /// too small or some offsets are in neither tier. After an error or a crash, each replica is complete or
 /// unchanged, and the call can be repeated. REQUIRES: the caller holds DataDir::lock(); no encryption.
-base::Result<std::vector<std::string>> restore_remote_segments(storage::Disk& disk,
+base::Result<std::vector<std::string>> restore_remote_segments(platform::Disk& disk,
                                                                const std::filesystem::path& data_dir,
                                                                const RestoreOptions& options);
 

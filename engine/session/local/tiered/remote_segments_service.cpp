@@ -16,7 +16,7 @@ using remote_storage::ObjectStore;
 namespace {
 
 /// Presents a segment's log object as a read-only file.
-class RemoteLogFile final : public storage::File {
+class RemoteLogFile final : public platform::File {
 public:
     RemoteLogFile(ObjectStore& store, const tiering::SegmentMetadata& segment, std::stop_token stop)
         : store_(store), segment_(segment), stop_(std::move(stop)) {}

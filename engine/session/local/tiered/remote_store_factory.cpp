@@ -4,7 +4,7 @@
 #include "kafka/remote_storage/stores/encrypting_store.h"
 #include "kafka/remote_storage/stores/folder_store.h"
 #include "kafka/remote_storage/stores/store_helpers.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "services/s3/s3_store.h"
 #include "session/local/security/encrypted_disk.h"
 #include "session/local/tiered/store_fence.h"
@@ -31,7 +31,7 @@ bool is_outside_data_dir(const RemoteStoreSpec& spec) {
 namespace {
 
 /// Creates the folder and its missing parents, so that they survive a power loss.
-Result<> make_durable_folder(storage::Disk& disk, const fs::path& folder) {
+Result<> make_durable_folder(platform::Disk& disk, const fs::path& folder) {
     if (folder.empty() || disk.exists(folder)) return {};
     if (auto parent = make_durable_folder(disk, folder.parent_path()); !parent) return parent;
     if (auto made = disk.make_folder(folder); !made) return made;
@@ -39,14 +39,14 @@ Result<> make_durable_folder(storage::Disk& disk, const fs::path& folder) {
 }
 
 Result<> create_remote_root(const RemoteStoreSpec& spec) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const fs::path root = remote_root_of(spec), marker = spec.data_dir / remote_folder_marker;
     // The default store moves with the data folder.
     const std::string line = (spec.config.location.empty() ? root.filename() : root).string() + '\n';
-    if (const auto known = storage::read_file(disk, marker); known && base::as_text(*known) == line)
+    if (const auto known = platform::read_file(disk, marker); known && base::as_text(*known) == line)
         return {};
     if (auto made = make_durable_folder(disk, root); !made) return made;
-    return storage::replace_file(disk, marker, base::as_bytes(line), true);
+    return platform::replace_file(disk, marker, base::as_bytes(line), true);
 }
 
 /// The probe object's content is its key.
@@ -102,7 +102,7 @@ Result<> probe_remote_store(const RemoteStoreSpec& spec, const std::stop_token& 
         // Only open_remote_store() may create the root, so the probe uses its parent.
         const fs::path parent = remote_root_of(spec).parent_path();
         if (parent.empty()) return {}; // A temporary data folder does not exist until the cluster starts.
-        storage::PosixDisk disk;
+        platform::PosixDisk disk;
         if (auto made = make_durable_folder(disk, parent); !made) return made;
         *store = std::make_shared<FolderStore>(parent);
     }

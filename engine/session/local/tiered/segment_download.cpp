@@ -17,7 +17,7 @@ namespace {
 /// original.
 class RestoredSegmentWriter {
 public:
-    RestoredSegmentWriter(storage::Disk& disk, const std::vector<fs::path>& folders,
+    RestoredSegmentWriter(platform::Disk& disk, const std::vector<fs::path>& folders,
                           tiering::OffsetRange offsets)
         : disk_(disk), folders_(folders), offsets_(offsets) {}
 
@@ -50,14 +50,14 @@ private:
         for (const fs::path& folder : folders_) {
             const auto file =
                 disk_.open(folder / storage::offset_file_name(offsets_.start, suffix),
-                           at == 0 ? storage::OpenMode::truncate : storage::OpenMode::read_write);
+                           at == 0 ? platform::OpenMode::truncate : platform::OpenMode::read_write);
             if (!file) return file.error();
             if (auto written = (*file)->pwritev({&bytes, 1}, at); !written) return written;
         }
         return {};
     }
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     const std::vector<fs::path>& folders_;
     tiering::OffsetRange offsets_;
     storage::SegmentIndex index_;
@@ -67,7 +67,7 @@ private:
 } // namespace
 
 Result<> download_segment(const std::shared_ptr<remote_storage::ObjectStore>& store,
-                          const tiering::SegmentRange& range, storage::Disk& disk,
+                          const tiering::SegmentRange& range, platform::Disk& disk,
                           const std::vector<fs::path>& folders, const std::stop_token& stop) {
     constexpr auto part = remote_storage::SegmentPart::transaction_index;
     const auto transactions = remote_storage::fetch_index(*store, *range.segment, part, stop);

@@ -3,7 +3,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "kafka/remote_storage/stores/store_helpers.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/security/approval_store.h"
 
 #include <algorithm>
@@ -29,9 +29,9 @@ std::string holder_suffix(const fs::path& data_dir) {
 }
 
 Result<std::vector<std::string>> listed_generations(const fs::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (!disk.exists(data_dir / remote_generations_file)) return std::vector<std::string>();
-    const auto bytes = storage::read_file(disk, data_dir / remote_generations_file);
+    const auto bytes = platform::read_file(disk, data_dir / remote_generations_file);
     if (!bytes) return bytes.error();
     return base::split(base::as_text(*bytes), '\n');
 }
@@ -47,8 +47,8 @@ Result<> list_generation(const fs::path& data_dir, const std::string& current, c
     if (!current.empty()) listed->push_back(current);
     listed->push_back(next);
     const std::string text = fmt::format("{}", fmt::join(*listed, "\n"));
-    storage::PosixDisk disk;
-    return storage::replace_file(disk, data_dir / remote_generations_file, base::as_bytes(text), true);
+    platform::PosixDisk disk;
+    return platform::replace_file(disk, data_dir / remote_generations_file, base::as_bytes(text), true);
 }
 
 class GuardedStore final : public ObjectStore {

@@ -3,7 +3,7 @@
 #include "api/rows/remote_store.h"
 #include "base/log.h"
 #include "kafka/remote_storage/segment_keys.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/offline_store.h"
@@ -25,7 +25,7 @@ namespace {
 using ObjectSizes = std::map<std::string, std::uint64_t>;
 
 std::optional<api::RemoteStoreConfig> store_of_last_run(const fs::path& data_dir) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir); list && list->layout)
         return list->layout->tiered_storage;
     if (disk.exists(data_dir / remote_storage_folder) && may_have_remote_segments(data_dir))
@@ -34,7 +34,7 @@ std::optional<api::RemoteStoreConfig> store_of_last_run(const fs::path& data_dir
 }
 
 RemoteStoreSpec stored_cluster_spec(const fs::path& data_dir, const api::RemoteStoreConfig& config) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto id = DataDir(disk, data_dir).cluster_id();
     return {config, data_dir, id && *id ? **id : base::Uuid()};
 }

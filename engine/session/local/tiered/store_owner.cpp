@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "io/crypto/digest.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 #include "session/local/tiered/offline_store.h"
 #include "session/local/topology/address_registry.h"
 
@@ -34,7 +34,7 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
     const fs::path file = owner_file_of(spec);
     if (file.empty()) return {};
     std::error_code error;
-    if (const auto owner = storage::read_private_file(file)) {
+    if (const auto owner = platform::read_private_file(file)) {
         if (fs::equivalent(*owner, spec.data_dir, error)) return {};
         if (const auto other = spec_of_last_run(*owner); other && owner_file_of(*other) == file)
             return base::Error(
@@ -46,7 +46,7 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
     }
     fs::create_directories(file.parent_path(), error);
     const fs::path folder = fs::weakly_canonical(fs::absolute(spec.data_dir, error), error);
-    if (const auto saved = storage::write_private_file(file, folder.string()); !saved)
+    if (const auto saved = platform::write_private_file(file, folder.string()); !saved)
         base::log::warn("cluster", "a copy of the data folder will not be kept from its remote store: {}",
                         saved.error().detail);
     return {};

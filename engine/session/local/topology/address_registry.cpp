@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "io/net/range_claim.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -118,10 +118,10 @@ void AddressRegistry::update_release_times(const std::function<void(ReleaseTimes
     fs::create_directories(file_.parent_path(), ignored);
     const AddressRegistryLock lock(file_);
 
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const fs::path file = fs::path(file_).replace_extension(".released");
     ReleaseTimes times;
-    if (const auto content = storage::read_file(disk, file, max_address_registry_bytes)) {
+    if (const auto content = platform::read_file(disk, file, max_address_registry_bytes)) {
         std::istringstream lines{std::string(base::as_text(*content))};
         std::int32_t range = 0;
         for (base::TimestampMs time = 0; lines >> range >> time;) times[range] = time;
@@ -133,16 +133,16 @@ void AddressRegistry::update_release_times(const std::function<void(ReleaseTimes
 
     std::string text;
     for (const auto& [range, time] : times) text += fmt::format("{} {}\n", range, time);
-    if (const auto written = storage::replace_file(disk, file, base::as_bytes(text), false); !written)
+    if (const auto written = platform::replace_file(disk, file, base::as_bytes(text), false); !written)
         base::log::warn("cluster", "the next cluster may get this one's addresses and clients: {}",
                         written.error().detail);
 }
 
 AddressRegistry::Entries AddressRegistry::read() const {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     Entries entries;
     if (!disk.exists(file_)) return entries;
-    const auto content = storage::read_file(disk, file_, max_address_registry_bytes);
+    const auto content = platform::read_file(disk, file_, max_address_registry_bytes);
     json::error_code failed;
     const json::value parsed = content ? json::parse(base::as_text(*content), failed) : json::value();
     if (!content || failed || !parsed.is_object()) {
@@ -160,9 +160,9 @@ AddressRegistry::Entries AddressRegistry::read() const {
 void AddressRegistry::write(const Entries& entries) const {
     json::object root;
     for (const auto& [range, folder] : entries) root[std::to_string(range)] = folder.string();
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     const auto written =
-        storage::replace_file(disk, file_, base::as_bytes(json::serialize(root) + "\n"), false);
+        platform::replace_file(disk, file_, base::as_bytes(json::serialize(root) + "\n"), false);
     if (!written)
         base::log::warn("cluster", "other clusters may take this one's addresses: {}",
                         written.error().detail);

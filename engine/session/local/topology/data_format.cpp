@@ -3,7 +3,7 @@
 #include "base/properties.h"
 #include "io/crypto/keyring.h"
 #include "kafka/controller/quorum_state.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
@@ -58,8 +58,8 @@ base::JsonObject read_versioned_file(const fs::path& path) {
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored)) return {};
 
-    storage::PosixDisk disk;
-    const auto bytes = storage::read_file(disk, path, max_bytes);
+    platform::PosixDisk disk;
+    const auto bytes = platform::read_file(disk, path, max_bytes);
     if (!bytes) return {};
     if (path.extension() != ".properties")
         return base::parse_object(base::as_text(*bytes)).value_or(base::JsonObject());

@@ -4,8 +4,8 @@
 #include "api/rows/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/admin/resources/seed_file.h"
 #include "session/local/document/layout_section.h"
 #include "session/local/document/resource_sections.h"
@@ -87,12 +87,12 @@ Result<std::string> resolve_seed(const fs::path& document, const std::string& se
 }
 
 Result<> write_document_text(const fs::path& path, const std::string& text, bool is_private) {
-    if (is_private) return storage::write_private_file(path, text);
-    storage::PosixDisk disk;
+    if (is_private) return platform::write_private_file(path, text);
+    platform::PosixDisk disk;
     // replace_file() would follow a symbolic link that came with the document under its temporary name.
     std::error_code error;
     fs::remove(path.native() + ".tmp", error);
-    return storage::replace_file(disk, path, base::as_bytes(text), true);
+    return platform::replace_file(disk, path, base::as_bytes(text), true);
 }
 
 } // namespace
@@ -102,8 +102,8 @@ Result<std::string> read_document_text(const fs::path& path) {
     if (fs::exists(path, error) && !fs::is_regular_file(path, error)) // Opening a FIFO would block.
         return Error(ErrorCategory::io,
                      fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
-    storage::PosixDisk disk;
-    const auto content = storage::read_file(disk, path, serde::max_document_bytes);
+    platform::PosixDisk disk;
+    const auto content = platform::read_file(disk, path, serde::max_document_bytes);
     if (!content) return content.error();
     return std::string(base::as_text(*content));
 }

@@ -3,8 +3,8 @@
 #include "base/properties.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/node/identity.h"
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/security/secrets.h"
@@ -127,10 +127,10 @@ Result<> write_key_stores(const NodeList& list, const fs::path& data_dir) {
              {std::pair{".pem", secrets.node(node.name, names)},
               std::pair{".served.pem", secrets.server_certificate(node.name, names)}}) {
             if (!files) return files.error();
-            const auto key = storage::read_private_file(files->key),
-                       certificates = storage::read_private_file(files->certificates);
+            const auto key = platform::read_private_file(files->key),
+                       certificates = platform::read_private_file(files->certificates);
             if (!key || !certificates) return key ? certificates.error() : key.error();
-            if (auto done = storage::write_private_file(data_dir / kafka_export_folder / (node.name + end),
+            if (auto done = platform::write_private_file(data_dir / kafka_export_folder / (node.name + end),
                                                         crypto::extract_private_key(*key) + *certificates);
                 !done)
                 return done;
@@ -198,7 +198,7 @@ Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
     return {};
 }
 
-Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
+Result<> check_node_folders(platform::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     for (const NodeList::Node& node : list.nodes)
         if (!disk.exists(data_dir / node.name / "meta.properties"))
             return Error(
@@ -208,7 +208,7 @@ Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs:
     return {};
 }
 
-Result<> check_kafka_can_start(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
+Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     if (const auto complete = check_node_folders(disk, list, data_dir); !complete) return complete.error();
     if (disk.exists(data_dir / keyring_file))
         return Error(ErrorCategory::invalid_argument,
@@ -246,7 +246,7 @@ std::string server_properties(const NodeList& list, const NodeList::Node& node, 
     return text;
 }
 
-Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const fs::path& data_dir,
+Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const fs::path& data_dir,
                                                     const RestoreOptions& options) {
     auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
@@ -275,7 +275,7 @@ Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const f
     response.folder = folder.string();
     const auto write = [&](const std::string& name, const std::string& content) {
         response.files.push_back((folder / name).string());
-        return storage::write_private_file(folder / name, content); // settings may be secret
+        return platform::write_private_file(folder / name, content); // settings may be secret
     };
     for (const NodeList::Node& node : list->nodes)
         if (const auto done = write(node.name + ".properties", server_properties(*list, node, data_dir));
@@ -289,7 +289,7 @@ Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const f
 }
 
 Result<api::ExportKafkaResponse> write_kafka_export(const fs::path& data_dir, const RestoreOptions& options) {
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     return write_kafka_export(disk, data_dir, options);
 }
 

@@ -5,7 +5,7 @@
 #include "api/commands/command.h"
 #include "api/commands/fault_commands.h"
 #include "base/result.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 #include "session/local/tiered/remote_restore.h"
 #include "session/local/topology/node_list.h"
 
@@ -20,7 +20,7 @@ std::string server_properties(const NodeList& list, const NodeList::Node& node,
 
 /// Brings remote segments back, and writes DIR/kafka/<node>.properties and DIR/kafka/README.md. Fails if the
 /// cluster is running or was never started, or if the folder cannot be written. Any thread that may block.
-base::Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk,
+base::Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk,
                                                           const std::filesystem::path& data_dir,
                                                           const RestoreOptions& options = {});
 /// Uses the real file system.

@@ -394,10 +394,10 @@ Result<> Membership::remove_from_topology(std::int32_t broker) {
 }
 
 void Membership::remove_folder(const std::filesystem::path& folder, std::function<void()> done) {
-    storage::Disk& disk = cluster_.fleet.disk();
+    platform::Disk& disk = cluster_.fleet.disk();
     net::Loop& control = cluster_.fleet.control();
     cluster_.fleet.disk_pool().run([&disk, &control, folder, done = std::move(done)] {
-        const auto gone = storage::remove_tree(disk, folder);
+        const auto gone = platform::remove_tree(disk, folder);
         if (!gone) base::log::warn("cluster", "{}", gone.error().detail);
         control.post(done);
     });

@@ -20,7 +20,7 @@ constexpr std::string_view broker_prefix = "broker-";
 
 class MetadataReplayer {
 public:
-    explicit MetadataReplayer(storage::Disk& disk) : disk_(disk) {}
+    explicit MetadataReplayer(platform::Disk& disk) : disk_(disk) {}
 
     /// Replays a controller's latest snapshot and the log after it.
     metadata::ClusterImage run(const fs::path& folder) {
@@ -43,7 +43,7 @@ private:
 
     /// Returns false on reaching incomplete or corrupt data.
     bool segment(const fs::path& path) {
-        auto content = storage::read_file(disk_, path, max_metadata_segment_bytes);
+        auto content = platform::read_file(disk_, path, max_metadata_segment_bytes);
         if (!content) return false;
         const base::Buffer bytes = base::Buffer::of(std::move(*content));
         records::BatchWalker walk(bytes.bytes());
@@ -62,7 +62,7 @@ private:
         };
     }
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     metadata::ClusterImage image_;
     metadata::ImageDelta unused_delta_;
     Offset next_offset_{0};
@@ -78,13 +78,13 @@ Assignments assignments_of(const metadata::ClusterImage& image) {
 }
 
 /// Whether the log may have records after `known`. It reads only batch headers.
-bool may_have_records_after(storage::Disk& disk, const fs::path& folder, Offset known) {
+bool may_have_records_after(platform::Disk& disk, const fs::path& folder, Offset known) {
     const auto entries = disk.list(folder);
     if (!entries) return false;
     std::optional<Offset> last;
     for (const auto& entry : *entries) {
         if (!entry.name.ends_with(".log")) continue;
-        const auto content = storage::read_file(disk, folder / entry.name, max_metadata_segment_bytes);
+        const auto content = platform::read_file(disk, folder / entry.name, max_metadata_segment_bytes);
         if (!content) continue;
         records::BatchWalker walk(*content);
         while (const auto at = walk.next())
@@ -95,7 +95,7 @@ bool may_have_records_after(storage::Disk& disk, const fs::path& folder, Offset 
 
 } // namespace
 
-metadata::ClusterImage newest_image(storage::Disk& disk, const fs::path& data_dir) {
+metadata::ClusterImage newest_image(platform::Disk& disk, const fs::path& data_dir) {
     metadata::ClusterImage newest;
     const auto entries = disk.list(data_dir);
     if (!entries) return {};
@@ -110,22 +110,22 @@ metadata::ClusterImage newest_image(storage::Disk& disk, const fs::path& data_di
     return newest;
 }
 
-Assignments scan_assignments(storage::Disk& disk, const fs::path& data_dir) {
+Assignments scan_assignments(platform::Disk& disk, const fs::path& data_dir) {
     return assignments_of(newest_image(disk, data_dir));
 }
 
-bool has_acls(storage::Disk& disk, const fs::path& data_dir) {
+bool has_acls(platform::Disk& disk, const fs::path& data_dir) {
     return !newest_image(disk, data_dir).acls().by_id().empty();
 }
 
-std::set<std::string> scram_users(storage::Disk& disk, const fs::path& data_dir) {
+std::set<std::string> scram_users(platform::Disk& disk, const fs::path& data_dir) {
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     std::set<std::string> names;
     for (const auto& [key, credential] : image.scram_credentials()) names.insert(key.first);
     return names;
 }
 
-std::set<std::int32_t> broker_folders(storage::Disk& disk, const fs::path& data_dir) {
+std::set<std::int32_t> broker_folders(platform::Disk& disk, const fs::path& data_dir) {
     std::set<std::int32_t> found;
     const auto entries = disk.list(data_dir);
     if (!entries) return found;

@@ -3,7 +3,7 @@
 #include "kafka/broker/broker.h"
 #include "kafka/controller/controller.h"
 #include "kafka/node/disk_pool.h"
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <utility>
 
@@ -18,11 +18,11 @@ std::filesystem::path lost_folder(const std::filesystem::path& folder) {
     return folder.parent_path() / ("lost-" + folder.filename().string());
 }
 
-Result<> finish_deletion(storage::Disk& disk, const std::filesystem::path& folder) {
-    return disk.exists(lost_folder(folder)) ? storage::remove_tree(disk, lost_folder(folder)) : Result<>();
+Result<> finish_deletion(platform::Disk& disk, const std::filesystem::path& folder) {
+    return disk.exists(lost_folder(folder)) ? platform::remove_tree(disk, lost_folder(folder)) : Result<>();
 }
 
-Result<> delete_atomically(storage::Disk& disk, const std::filesystem::path& folder) {
+Result<> delete_atomically(platform::Disk& disk, const std::filesystem::path& folder) {
     Result<> result = finish_deletion(disk, folder);
     if (!result || !disk.exists(folder)) return result;
     result = disk.rename(folder, lost_folder(folder));

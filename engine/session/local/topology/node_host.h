@@ -24,7 +24,7 @@ public:
         net::Loop& control;
         net::Loop& loop; ///< where this node runs
         node::DiskPool& disk_pool;
-        storage::Disk& disk;
+        platform::Disk& disk;
         net::Links& links;
         const base::Clock& clock;
         node::Observer& observer;

@@ -1,7 +1,7 @@
 #include "session/local/topology/node_list.h"
 
-#include "kafka/storage/disk/posix_disk.h"
-#include "kafka/storage/disk/private_files.h"
+#include "platform/posix_disk.h"
+#include "platform/private_files.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
@@ -91,7 +91,7 @@ KnownAddresses addresses_of(const NodeList& list) {
     return known;
 }
 
-Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_dir, const NodeList& list) {
+Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_dir, const NodeList& list) {
     json::array nodes;
     for (const NodeList::Node& node : list.nodes)
         nodes.push_back({{"kind", node.ref.kind == api::NodeKind::broker ? "broker" : "controller"},
@@ -115,21 +115,21 @@ Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_d
     const auto path = data_dir / node_list_name;
     // Most starts change nothing, and reading the file is faster than syncing it.
     if (disk.exists(path))
-        if (const auto before = storage::read_file(disk, path, max_node_list_bytes);
+        if (const auto before = platform::read_file(disk, path, max_node_list_bytes);
             before && base::as_text(*before) == text)
             return {};
     if ((list.layout && has_secret(*list.layout)) || (list.document && has_secret(*list.document)))
-        return storage::write_private_file(path, text);
-    return storage::replace_file(disk, path, base::as_bytes(text), true);
+        return platform::write_private_file(path, text);
+    return platform::replace_file(disk, path, base::as_bytes(text), true);
 }
 
-Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path& data_dir) {
+Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::path& data_dir) {
     const auto path = data_dir / node_list_name;
     if (!disk.exists(path))
         return Error(
             ErrorCategory::invalid_argument,
             fmt::format("{} is not the data folder of a cluster that was ever started.", data_dir.string()));
-    const auto content = storage::read_file(disk, path, max_node_list_bytes);
+    const auto content = platform::read_file(disk, path, max_node_list_bytes);
     if (!content) return content.error();
     try {
         const json::value root = json::parse(base::as_text(*content));
@@ -147,7 +147,7 @@ Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path
 Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_dir) {
     if (const auto supported = check_folder_format(data_dir); !supported) return supported.error();
 
-    storage::PosixDisk disk;
+    platform::PosixDisk disk;
     auto list = load_node_list(disk, data_dir);
     if (list && list->document) return std::move(*list->document);
     const std::string reason =

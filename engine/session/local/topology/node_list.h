@@ -3,7 +3,7 @@
 // the cluster restart, and lets offline operations such as the export to Apache Kafka work without the
 // document. Any thread; reads and writes a file.
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 #include "session/local/topology/node_plan.h"
 
 #include <set>
@@ -32,10 +32,10 @@ struct NodeList {
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan);
 KnownAddresses addresses_of(const NodeList& list);
 /// Replaces the file atomically and durably.
-base::Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_dir,
+base::Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_dir,
                               const NodeList& list);
 /// Fails if the file is missing or unreadable.
-base::Result<NodeList> load_node_list(storage::Disk& disk, const std::filesystem::path& data_dir);
+base::Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::path& data_dir);
 /// Returns the document or preset from which the folder's cluster was created, to restart it unchanged.
 base::Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_dir);
 

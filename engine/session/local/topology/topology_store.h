@@ -12,7 +12,7 @@ class TopologyStore {
 public:
     /// `document` is the `.riparium` file to keep up to date; empty for a cluster created from a preset.
     /// For `adapt_defaults`, see EmbeddedOptions.
-    TopologyStore(storage::Disk& disk, std::filesystem::path document,
+    TopologyStore(platform::Disk& disk, std::filesystem::path document,
                   std::function<void(api::ClusterLayout&)> adapt_defaults = {})
         : disk_(disk), document_(std::move(document)), adapt_defaults_(std::move(adapt_defaults)) {}
 
@@ -45,7 +45,7 @@ private:
     bool was_edited_since_load() const;
     base::Result<> check_same_cluster(const std::filesystem::path& data_dir, const NodeList& left) const;
 
-    storage::Disk& disk_;
+    platform::Disk& disk_;
     std::filesystem::path document_;
     api::ClusterLayout configured_layout_;  ///< The content of the document, or the preset.
     std::set<std::string> configured_keys_; ///< The keys that the document names.

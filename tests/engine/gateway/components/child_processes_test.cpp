@@ -41,7 +41,7 @@ struct ShellScript {
     }
 
     QTemporaryDir temporary;
-    base::CommandLine command;
+    platform::CommandLine command;
 };
 
 /// Starts a child that ignores SIGTERM, and one that also leaves the process group.

@@ -29,7 +29,7 @@ for name in ('one', 'two'):
         wheel.writestr(f'{name}-1.dist-info/RECORD', '')
     print(f'{name}==1 --hash=sha256:' + hashlib.sha256(open(wheel.filename, 'rb').read()).hexdigest(), '# 500')
 )py";
-        requirements_ = components::run_process({{"python3", "-"}, base::current_environment(), index_},
+        requirements_ = components::run_process({{"python3", "-"}, platform::current_environment(), index_},
                                                 script, std::chrono::minutes(1), 4096, {})
                             ->output;
         qputenv("PIP_NO_INDEX", "1");

@@ -5,7 +5,7 @@
 #include "features/pipelines/firehose/transformation.h"
 #include "features/pipelines/function.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -63,7 +63,7 @@ void overwrite_spool(const std::filesystem::path& file, int position, const std:
 struct SpoolFolder {
     QTemporaryDir temporary;
     std::filesystem::path root = temporary.path().toStdString(), path = root / "spool";
-    storage::PosixDisk real;
+    platform::PosixDisk real;
     storage::FaultDisk disk{real};
 };
 

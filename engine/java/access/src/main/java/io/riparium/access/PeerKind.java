@@ -58,7 +58,7 @@ public enum PeerKind {
         }
     }
 
-    /** Reads the mark of engine/base/process/helper_mark.h. A process that has exited has no limits. */
+    /** Reads the mark of engine/platform/helper_mark.h. A process that has exited has no limits. */
     private static PeerKind ofProcess(long pid) throws IOException {
         Matcher softLimit = FILE_LOCKS.matcher(Files.readString(Path.of("/proc/" + pid + "/limits")));
         return !softLimit.find() ? OTHER : switch (softLimit.group(1)) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace storage {
+namespace platform {
 
 /// Creates the folder (not its parents) with mode 0700, or sets that mode on an existing folder.
 base::Result<> make_private_folder(const std::filesystem::path& folder);
@@ -35,4 +35,4 @@ private:
     int descriptor_;
 };
 
-} // namespace storage
+} // namespace platform

@@ -1,6 +1,6 @@
-#include "kafka/storage/disk/posix_disk.h"
+#include "platform/posix_disk.h"
 
-#include "kafka/storage/disk/posix_io.h"
+#include "platform/posix_io.h"
 
 #include <algorithm>
 #include <array>
@@ -18,7 +18,7 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-namespace storage {
+namespace platform {
 namespace {
 
 std::string_view remedy(int code) {
@@ -245,4 +245,4 @@ Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
     return std::unique_ptr<Lock>(std::make_unique<FileLock>(std::move(fd)));
 }
 
-} // namespace storage
+} // namespace platform

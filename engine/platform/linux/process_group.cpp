@@ -1,4 +1,4 @@
-#include "services/components/process_group.h"
+#include "platform/process_group.h"
 
 #include "base/rng.h"
 #include "base/text.h"
@@ -13,7 +13,7 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
-namespace components {
+namespace platform {
 namespace {
 
 /// The first line of input describes the program. A second line requests the cleanup. The end of input
@@ -68,7 +68,7 @@ std::string find_program(const std::string& name, std::string_view folders) {
     return {};
 }
 
-void send_line(const base::Descriptor& socket, std::string_view line) {
+void send_line(const Descriptor& socket, std::string_view line) {
     ::send(socket.get(), line.data(), line.size(), MSG_NOSIGNAL);
 }
 
@@ -79,7 +79,7 @@ void reap(int pid) {
 
 } // namespace
 
-base::Result<> ProcessGroup::start(const base::CommandLine& command, const Options& options) {
+base::Result<> ProcessGroup::start(const CommandLine& command, const Options& options) {
     if (command.arguments.empty()) return start_error("a program", "the command is empty");
     const std::string& name = command.arguments.front();
     const auto failure = [&](int error) { return start_error(name, std::generic_category().message(error)); };
@@ -100,32 +100,32 @@ base::Result<> ProcessGroup::start(const base::CommandLine& command, const Optio
 
     int ends[2] = {-1, -1};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return failure(errno);
-    lifeline_ = base::Descriptor(ends[0]);
-    const base::Descriptor watchdog_input(ends[1]), input = base::memory_file(options.input);
-    const base::Descriptor output = base::open_pipe(output_), errors = base::open_pipe(error_output_);
+    lifeline_ = Descriptor(ends[0]);
+    const Descriptor watchdog_input(ends[1]), input = memory_file(options.input);
+    const Descriptor output = open_pipe(output_), errors = open_pipe(error_output_);
     if (!input || !output || !errors) return failure(errno);
 
     // The watchdog starts first, so that the program is never without one.
-    base::CommandLine watchdog;
+    CommandLine watchdog;
     watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog", options.temporary_folder};
     watchdog.environment["PATH"] = system_path;
     watchdog.folder = "/";
-    const int group = base::spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
+    const int group = spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
     if (group < 0) return start_error("/bin/sh", std::generic_category().message(-group));
     watchdog_ = group;
 
-    base::CommandLine marked = command;
+    CommandLine marked = command;
     const rlim_t mark = new_mark();
     marked.arguments.front() = executable;
     marked.arguments.insert(marked.arguments.begin(), {prlimit, fmt::format("--rss={}:", mark), "--"});
-    const int program = base::spawn(
+    const int program = spawn(
         marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
     if (program < 0) return failure(-program);
     program_ = program;
     const auto tenths = options.stop_timeout / std::chrono::milliseconds(100);
     send_line(lifeline_, fmt::format("{} {} {}\n", program, tenths, mark));
     // Without pidfd_open (Linux 5.3), poll() notices the end only at its timeout.
-    exit_event_ = base::Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
+    exit_event_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
     return {};
 }
 
@@ -155,8 +155,8 @@ std::optional<int> ProcessGroup::poll(base::Duration timeout, std::string& outpu
     ::poll(events, 3, std::max(0, static_cast<int>(milliseconds)));
     if (int status = 0; !exit_code_ && ::waitpid(program_, &status, WNOHANG) != 0)
         exit_code_ = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-    base::read_pipe(output_, events[0].revents, output);
-    base::read_pipe(error_output_, events[1].revents, error_output);
+    read_pipe(output_, events[0].revents, output);
+    read_pipe(error_output_, events[1].revents, error_output);
     return exit_code_;
 }
 
@@ -184,4 +184,4 @@ ResourceUsage ProcessGroup::usage() const {
     return total;
 }
 
-} // namespace components
+} // namespace platform

@@ -1,5 +1,5 @@
 #pragma once
-// The file system interfaces of the storage layer. Tests and the simulator substitute disks that tear writes,
+// The file system interfaces. Tests and the simulator substitute disks that tear writes,
 // lose data, fill up or fail. Errors are KAFKA_STORAGE_ERROR, with a message that names the path and any
 // remedy. A File or Disk may be used concurrently from the node's loop and the disk pool.
 
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace storage {
+namespace platform {
 
 namespace fs = std::filesystem;
 using base::Byte;
@@ -121,4 +121,4 @@ Result<> probe_free_space(Disk& disk, const fs::path& folder, std::size_t bytes)
 /// Removes a folder recursively.
 Result<> remove_tree(Disk& disk, const fs::path& folder);
 
-} // namespace storage
+} // namespace platform

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-namespace base {
+namespace platform {
 
 /// Returns the full path of a file or folder of the bundle, such as "libexec/dot". Returns nullopt if it is
 /// missing, or if this program does not run from a bundle.
@@ -15,4 +15,4 @@ std::optional<std::string> bundled_path(const std::string& name);
 /// file, or else the bundle's. Returns nullopt outside a bundle, or if SSL_CERT_FILE or SSL_CERT_DIR is set.
 std::optional<std::string> ca_file_for_bundle();
 
-} // namespace base
+} // namespace platform

@@ -1,9 +1,9 @@
 #pragma once
 // The real disk. Any thread.
 
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
-namespace storage {
+namespace platform {
 
 class PosixDisk final : public Disk {
 public:
@@ -26,4 +26,4 @@ public:
     Result<std::unique_ptr<Lock>> lock(const fs::path& path) override;
 };
 
-} // namespace storage
+} // namespace platform

@@ -1,9 +1,9 @@
-#include "base/process/bundle.h"
+#include "platform/bundle.h"
 
 #include <cstdlib>
 #include <filesystem>
 
-namespace base {
+namespace platform {
 
 std::optional<std::string> bundled_path(const std::string& name) {
     std::error_code error;
@@ -26,4 +26,4 @@ std::optional<std::string> ca_file_for_bundle() {
     return bundled;
 }
 
-} // namespace base
+} // namespace platform

@@ -1,9 +1,9 @@
 #pragma once
 // Thread scheduling priority. On Linux each thread has its own nice value.
 
-namespace base {
+namespace platform {
 
 /// Applies to the calling thread and to threads that it starts later. 0 is normal; higher is lower priority.
 void set_niceness(int niceness);
 
-} // namespace base
+} // namespace platform

@@ -11,7 +11,7 @@
 #include <dlfcn.h>
 #include <fmt/format.h>
 
-namespace base {
+namespace platform {
 
 /// A library is never unloaded. Threads may race to load it, because dlopen() gives all the same handle.
 class LazyLibrary {
@@ -19,12 +19,12 @@ public:
     constexpr LazyLibrary(const char* soname, const char* package) : soname_(soname), package_(package) {}
 
     /// A failure is not remembered, so installing the package needs no restart.
-    Result<> load() {
+    base::Result<> load() {
         if (handle_) return {};
         void* const handle = ::dlopen(soname_, RTLD_LAZY | RTLD_LOCAL);
         if (!handle)
-            return Error(
-                ErrorCategory::invalid_config,
+            return base::Error(
+                base::ErrorCategory::invalid_config,
                 fmt::format("Cannot load {} ({}). Install the package {}.", soname_, ::dlerror(), package_));
         handle_ = handle;
         return {};
@@ -62,11 +62,11 @@ private:
     mutable std::atomic<void*> address_ = nullptr;
 };
 
-} // namespace base
+} // namespace platform
 
 /// Declares a LazySymbol for each of up to 64 names. In the current namespace it hides the declaration of the
 /// library's header, so calls look and are type-checked as usual. A name that is not listed fails to link.
 #define RIPARIUM_LAZY_SYMBOLS(library, ...)                                                                  \
     BOOST_PP_SEQ_FOR_EACH(RIPARIUM_LAZY_SYMBOL, library, BOOST_PP_VARIADIC_TO_SEQ(__VA_ARGS__))
 #define RIPARIUM_LAZY_SYMBOL(unused, library, name)                                                          \
-    inline constinit ::base::LazySymbol<decltype(&::name)> name{library, BOOST_PP_STRINGIZE(name)};
+    inline constinit ::platform::LazySymbol<decltype(&::name)> name{library, BOOST_PP_STRINGIZE(name)};

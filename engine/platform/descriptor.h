@@ -4,7 +4,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace base {
+namespace platform {
 
 class Descriptor {
 public:
@@ -25,4 +25,4 @@ private:
     int descriptor_;
 };
 
-} // namespace base
+} // namespace platform

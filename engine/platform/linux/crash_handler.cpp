@@ -1,4 +1,4 @@
-#include "app/crash_handler.h"
+#include "platform/crash_handler.h"
 
 #include <array>
 #include <csignal>
@@ -10,7 +10,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace app {
+namespace platform {
 namespace {
 
 const char* program_name = "riparium";
@@ -84,4 +84,4 @@ bool ignores_sighup() {
     return ::sigaction(SIGHUP, nullptr, &now) == 0 && now.sa_handler == SIG_IGN;
 }
 
-} // namespace app
+} // namespace platform

@@ -1,9 +1,9 @@
 #pragma once
-// Starts other programs. services/components adds a watchdog for those that must not outlive this process.
+// Starts other programs. process_group.h adds a watchdog for those that must not outlive this process.
 // Any thread that may block.
 
 #include "base/clock.h"
-#include "base/process/descriptor.h"
+#include "platform/descriptor.h"
 
 #include <filesystem>
 #include <functional>
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace base {
+namespace platform {
 
 struct CommandLine {
     std::vector<std::string> arguments;             ///< The first is looked up in PATH.
@@ -34,7 +34,7 @@ Descriptor open_pipe(Descriptor& read_end);
 void read_pipe(Descriptor& pipe, short events, std::string& text);
 
 struct RunOptions {
-    Duration timeout{};
+    base::Duration timeout{};
     std::string_view input{};
     bool captures_output = true; ///< Otherwise standard output is discarded, and standard error inherited.
     bool has_own_group = true;   ///< A timeout then kills its children too, but Ctrl+C does not reach it.
@@ -51,4 +51,4 @@ struct RunResult {
 /// Runs a short command of the user's. Whatever it leaves running in the background stays.
 RunResult run_to_exit(const CommandLine& command, const RunOptions& options);
 
-} // namespace base
+} // namespace platform

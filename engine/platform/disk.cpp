@@ -1,8 +1,8 @@
-#include "kafka/storage/disk/disk.h"
+#include "platform/disk.h"
 
 #include <fmt/format.h>
 
-namespace storage {
+namespace platform {
 
 Result<std::vector<Byte>> read_file(Disk& disk, const fs::path& path, std::size_t limit) {
     auto file = disk.open(path, OpenMode::read);
@@ -67,4 +67,4 @@ Result<> remove_tree(Disk& disk, const fs::path& folder) {
     return disk.remove(folder);
 }
 
-} // namespace storage
+} // namespace platform

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace base {
+namespace platform {
 
 /// The values are the limits. io.riparium.access.PeerKind has them too.
 enum class HelperKind {
@@ -23,4 +23,4 @@ inline std::vector<std::string> as_helper(HelperKind kind, std::vector<std::stri
     return arguments;
 }
 
-} // namespace base
+} // namespace platform

@@ -1,4 +1,4 @@
-#include "base/process/spawn.h"
+#include "platform/spawn.h"
 
 #include <csignal>
 #include <fcntl.h>
@@ -9,7 +9,7 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 
-namespace base {
+namespace platform {
 
 std::map<std::string, std::string> current_environment() {
     std::map<std::string, std::string> variables;
@@ -143,4 +143,4 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
     return result;
 }
 
-} // namespace base
+} // namespace platform

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace base {
+namespace platform {
 
 /// The times in milliseconds after begin_shutdown() at which waiting ends.
 enum class ShutdownStage {
@@ -31,4 +31,4 @@ bool has_shutdown_reached(ShutdownStage stage);
 /// cancelled, so `work` must own everything that it uses.
 void run_or_abandon(std::chrono::milliseconds timeout, const std::function<void()>& work);
 
-} // namespace base
+} // namespace platform

@@ -1,4 +1,4 @@
-#include "kafka/storage/disk/private_files.h"
+#include "platform/private_files.h"
 
 #include "base/log.h"
 
@@ -10,7 +10,7 @@
 #include <system_error>
 #include <unistd.h>
 
-namespace storage {
+namespace platform {
 
 namespace fs = std::filesystem;
 
@@ -26,7 +26,7 @@ struct ScopedDescriptor {
     }
 };
 
-base::Error io_error(const char* what, const fs::path& path) {
+base::Error private_file_error(const char* what, const fs::path& path) {
     const std::string why = std::system_category().message(errno);
     return {kafka::ErrorCode::kafka_storage_error,
             fmt::format("{} cannot be {}: {}", path.string(), what, why)};
@@ -52,15 +52,15 @@ bool sync_folder(const fs::path& folder) {
 
 base::Result<> make_private_folder(const fs::path& folder) {
     if (::mkdir(folder.c_str(), S_IRWXU) == 0) return {};
-    if (errno != EEXIST) return io_error("made", folder);
+    if (errno != EEXIST) return private_file_error("made", folder);
     struct stat info{};
-    if (::stat(folder.c_str(), &info) != 0) return io_error("read", folder);
+    if (::stat(folder.c_str(), &info) != 0) return private_file_error("read", folder);
     if (!S_ISDIR(info.st_mode)) {
         errno = ENOTDIR;
-        return io_error("made", folder);
+        return private_file_error("made", folder);
     }
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) == 0) return {};
-    return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>() : io_error("made private", folder);
+    return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>() : private_file_error("made private", folder);
 }
 
 void restrict_to_owner(const fs::path& folder) {
@@ -84,20 +84,20 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
             ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR)};
         if (file.descriptor < 0 || !write_all(file.descriptor, content) ||
             ::fdatasync(file.descriptor) != 0) {
-            const base::Error error = io_error("written", path);
+            const base::Error error = private_file_error("written", path);
             ::unlink(temporary.c_str());
             return error;
         }
     }
     if (::rename(temporary.c_str(), path.c_str()) != 0 || !sync_folder(path.parent_path()))
-        return io_error("written", path);
+        return private_file_error("written", path);
     return {};
 }
 
 base::Result<std::string> read_private_file(const fs::path& path) {
     const ScopedDescriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     struct stat info{};
-    if (file.descriptor < 0 || ::fstat(file.descriptor, &info) != 0) return io_error("read", path);
+    if (file.descriptor < 0 || ::fstat(file.descriptor, &info) != 0) return private_file_error("read", path);
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0)
         return base::Error(kafka::ErrorCode::kafka_storage_error,
                            fmt::format("Others may read {}, so it is not used. Run `chmod 600 {}` to make it "
@@ -105,14 +105,14 @@ base::Result<std::string> read_private_file(const fs::path& path) {
                                        path.string(), path.string()));
     if (static_cast<std::size_t>(info.st_size) > max_private_file_bytes) {
         errno = EFBIG;
-        return io_error("read", path);
+        return private_file_error("read", path);
     }
     std::string content(static_cast<std::size_t>(info.st_size), '\0');
     std::size_t filled = 0;
     while (filled < content.size()) {
         const ssize_t count = ::read(file.descriptor, content.data() + filled, content.size() - filled);
         if (count < 0 && errno == EINTR) continue;
-        if (count < 0) return io_error("read", path);
+        if (count < 0) return private_file_error("read", path);
         if (count == 0) break;
         filled += static_cast<std::size_t>(count);
     }
@@ -131,4 +131,4 @@ DirectoryLock::~DirectoryLock() {
     if (descriptor_ >= 0) ::close(descriptor_);
 }
 
-} // namespace storage
+} // namespace platform

@@ -2,12 +2,13 @@
 // (decision 0075). One thread at a time.
 #pragma once
 
-#include "base/process/descriptor.h"
-#include "services/components/child_process.h"
+#include "platform/descriptor.h"
+#include "platform/spawn.h"
+#include "base/result.h"
 
 #include <optional>
 
-namespace components {
+namespace platform {
 
 struct ResourceUsage {
     std::int64_t resident_bytes = 0;
@@ -31,7 +32,7 @@ public:
     ProcessGroup& operator=(const ProcessGroup&) = delete;
 
     /// Call it once. The other methods require that it succeeded.
-    base::Result<> start(const base::CommandLine& command, const Options& options);
+    base::Result<> start(const CommandLine& command, const Options& options);
     /// Waits up to `timeout` for output or the program's end, and appends the output. Returns the exit code
     /// after the end, or 128 plus the signal's number.
     std::optional<int> poll(base::Duration timeout, std::string& output, std::string& error_output);
@@ -45,8 +46,8 @@ public:
 private:
     int watchdog_ = 0, program_ = 0;
     std::optional<int> exit_code_;
-    base::Descriptor lifeline_; ///< The watchdog's standard input.
-    base::Descriptor output_, error_output_, exit_event_;
+    Descriptor lifeline_; ///< The watchdog's standard input.
+    Descriptor output_, error_output_, exit_event_;
 };
 
-} // namespace components
+} // namespace platform

@@ -1,4 +1,4 @@
-#include "base/process/shutdown.h"
+#include "platform/shutdown.h"
 
 #include <atomic>
 #include <csignal>
@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace base {
+namespace platform {
 namespace {
 
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
@@ -110,4 +110,4 @@ void run_or_abandon(std::chrono::milliseconds timeout, const std::function<void(
         thread.detach();
 }
 
-} // namespace base
+} // namespace platform

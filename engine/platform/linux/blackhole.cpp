@@ -1,4 +1,4 @@
-#include "io/net/faults/blackhole.h"
+#include "platform/blackhole.h"
 
 #include <arpa/inet.h>
 #include <cstdint>
@@ -11,7 +11,7 @@
 #include <linux/sock_diag.h>
 #endif
 
-namespace net {
+namespace platform {
 
 #if defined(__linux__) && defined(SO_ATTACH_FILTER)
 
@@ -64,4 +64,4 @@ std::uint32_t dropped_packets(int) {
 
 #endif
 
-} // namespace net
+} // namespace platform

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-namespace net {
+namespace platform {
 
 /// Drops all packets except those from the /16 of `host`, that is, from the cluster's nodes. Returns false if
 /// this is unsupported.
@@ -17,4 +17,4 @@ void disable_blackhole(int socket);
 /// Returns how many packets the socket has dropped since it was opened, or 0 if this is unknown.
 std::uint32_t dropped_packets(int socket);
 
-} // namespace net
+} // namespace platform

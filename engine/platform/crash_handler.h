@@ -2,7 +2,7 @@
 // Crash reporting. An uncaught exception or a fatal signal prints one line on standard error, and the process
 // then terminates in the default way.
 
-namespace app {
+namespace platform {
 
 /// Call once at the start of main(), before any thread starts. `program` prefixes the line and must have
 /// static lifetime. Also ignores SIGPIPE and SIGXFSZ, so that the failing write returns an error.
@@ -11,4 +11,4 @@ void install_crash_handlers(const char* program);
 /// Returns true if the parent process set SIGHUP to be ignored, as nohup(1) does.
 bool ignores_sighup();
 
-} // namespace app
+} // namespace platform
