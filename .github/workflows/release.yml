@@ -33,7 +33,7 @@ jobs:
       - name: Install security updates of the libraries that are bundled
         run: apt-get update && apt-get upgrade -y
       - run: packaging/release ${{ matrix.parts }}
-      - run: RIPARIUM_RELEASE=build/artifacts python3 -B tests/interop/release_slow_test.py
+      - run: RIPARIUM_RELEASE=build/artifacts tests/interop/run tests/interop/release/release_slow_test.py
       - uses: actions/upload-artifact@v4
         with:
           name: release-${{ matrix.arch }}

@@ -8,10 +8,8 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import aws
-import kafka_connect
-import msk_connect
-from server import CTL, Folder
+from harness import aws, kafka_connect, msk_connect
+from harness.server import CTL, Folder
 
 IDLE_SECONDS = 5
 

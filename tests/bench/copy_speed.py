@@ -16,11 +16,11 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import apache_kafka
+from harness import apache_kafka
 import confluent_kafka
-import copying
-from raw_client import ctl_output
-from server import Folder, Server, die_with_parent
+from harness import copying
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server, die_with_parent
 
 MIRROR_MAKER = 'mirror-maker'
 apache_kafka.OPTIONAL_ARTIFACTS[MIRROR_MAKER] = [f'org.apache.kafka:{part}:{apache_kafka.VERSION}' for part in ('connect-mirror', 'connect-runtime')]

@@ -17,12 +17,11 @@ import zipfile
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import aws
-import aws_emulator
+from harness import aws, aws_emulator
 import confluent_kafka
-import copying
-from server import CTL, Folder
-from waiting import until
+from harness import copying
+from harness.server import CTL, Folder
+from harness.waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/bench'
 RECORDS, RECORD_BYTES, CALLS = 300_000, 1000, 1000

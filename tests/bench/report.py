@@ -9,10 +9,10 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import apache_kafka
+from harness import apache_kafka
 import confluent_kafka
 import security
-from server import BIN, Folder, Server, ripariumctl
+from harness.server import BIN, Folder, Server, ripariumctl
 
 CHART_TITLES = {
     'exec to first acks=all record': 'Start to the first record',

@@ -13,7 +13,7 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-from server import CTL, Folder, Server
+from harness.server import CTL, Folder, Server
 
 RECORDS, RUNS = 1_000_000, 5
 # Load generators stand for the application, so that its own start and commit interval are not measured.

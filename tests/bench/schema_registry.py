@@ -9,8 +9,8 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-from schema_registry_test import Registry
-from server import Folder, Server
+from harness.registry_client import Registry
+from harness.server import Folder, Server
 
 SCHEMAS = 10_000
 

@@ -15,9 +15,9 @@ import time
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
 import confluent_kafka
-import copying
-from raw_client import ctl_output
-from server import CTL, Folder, Server
+from harness import copying
+from harness.raw_client import ctl_output
+from harness.server import CTL, Folder, Server
 
 TOPIC, NEEDLE, RECORD_BYTES, PARTITIONS, MATCH_EVERY, RUNS = 'bench', 'needle', 1000, 12, 10_000, 3
 

@@ -11,12 +11,11 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import abuse_test
-import apache_kafka
+from harness import abusive_clients, apache_kafka
 import confluent_kafka
-from raw_client import ctl_output
-from server import Folder, Server, die_with_parent
-from waiting import until
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server, die_with_parent
+from harness.waiting import until
 
 RECORD_BYTES = 1000
 TURNS = 3
@@ -78,10 +77,10 @@ def abusive_connections(ready, other):
     """Flooding the `other` process shows how much of the latency is due to a busy machine alone."""
     producer = confluent_kafka.Producer({**settings(ready, 'tls'), 'linger.ms': 0, 'on_delivery': lambda *_: None})
     print(f'p99 of a producer: {p99(producer, lambda count: count < 3000):.2f} ms')
-    with abuse_test.stalled_connections(ready['listeners'], 5000):
+    with abusive_clients.stalled_connections(ready['listeners'], 5000):
         print(f'beside 5,000 stalled connections: {p99(producer, lambda count: count < 3000):.2f} ms')
     for where, flooded in (('its broker', ready), ('another process', other)):
-        flood = multiprocessing.Process(target=abuse_test.abort_handshakes, args=(flooded['listeners'], 10_000))
+        flood = multiprocessing.Process(target=abusive_clients.abort_handshakes, args=(flooded['listeners'], 10_000))
         flood.start()
         print(f'beside 10,000 aborted handshakes at {where}: {p99(producer, lambda _: flood.is_alive()):.2f} ms')
 
@@ -116,8 +115,8 @@ def against_kafka(ready, records):
 def main():
     with Folder() as folder:
         records = write_records(folder, 400)
-        with Server(*abuse_test.SERVER_ARGS, '--data-dir', f'{folder}/plain') as plain, \
-                Server(*abuse_test.SERVER_ARGS, '--data-dir', f'{folder}/locked', '--master-key', f'{folder}/key') as locked:
+        with Server(*abusive_clients.SERVER_ARGS, '--data-dir', f'{folder}/plain') as plain, \
+                Server(*abusive_clients.SERVER_ARGS, '--data-dir', f'{folder}/locked', '--master-key', f'{folder}/key') as locked:
             for one in (plain, locked):
                 ctl_output(one.ready['data_dir'], 'topic', 'create', 'bench:1')
             floors(records)

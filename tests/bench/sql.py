@@ -15,8 +15,8 @@ import time
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-from server import Folder, die_with_parent
-from streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlCluster, eventually
+from harness.server import Folder, die_with_parent
+from harness.streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlCluster, eventually
 
 SENSORS = 1000
 MEMORY_RECORDS = 10_000

@@ -13,12 +13,11 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-import apache_cluster
-import apache_kafka
+from harness import apache_cluster, apache_kafka
 import confluent_kafka
-import copying
-from differential.comparison import Broker, values_of
-from server import Folder, Server
+from harness import copying
+from harness.differential.comparison import Broker, values_of
+from harness.server import Folder, Server
 
 RECORD = os.urandom(10_000)
 RECORDS_PER_SECOND, ROUNDS, ROUND_SECONDS, TIMEOUT = 1000, 3, 10, 900

@@ -10,8 +10,8 @@ import time
 
 sys.dont_write_bytecode = True
 from security import Folder, Server, cpu_seconds, ctl_output, until
-from prometheus_test import WEB
-from server import CTL
+from harness.prometheus import WEB
+from harness.server import CTL
 
 TURNS = 11
 

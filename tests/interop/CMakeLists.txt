@@ -1,10 +1,12 @@
-# Real clients against ripariumctl serve. They use the system Python, which has the distribution's client packages.
+# Real clients against ripariumctl serve. FEATURE/NAME_test.py becomes the test interop/FEATURE/NAME.
 if(NOT TARGET ripariumctl)
     return()
 endif()
-find_program(SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+add_subdirectory(protocol)
 
-add_test(NAME interop/download_dependencies COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/download_dependencies.py")
+set(run "${CMAKE_CURRENT_SOURCE_DIR}/run")
+
+add_test(NAME interop/download_dependencies COMMAND "${run}" "${CMAKE_CURRENT_SOURCE_DIR}/download_dependencies.py")
 set_tests_properties(interop/download_dependencies PROPERTIES LABELS interop TIMEOUT 1800 SKIP_RETURN_CODE 77
                      FIXTURES_SETUP interop_dependencies COST 1000 ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
 
@@ -19,18 +21,22 @@ set(plugin_tests connect_catalogue_slow connect_own_plugins_slow connect_extensi
     connect_keys_slow msk_connect_slow plugins_slow)
 # These slow tests download what only they need, so they take turns in the host's network.
 set(online_tests ${plugin_tests} avro_slow components_slow external_kafka_slow flink_spark_slow glue_slow msk_sdks serializers_slow
-                 image_slow release_slow scenario_report_slow sql_clients_slow terraform_slow tiered_differential_slow tiered_s3_slow wheel_slow)
+                 image_slow release_slow scenario_report_slow sql_clients_slow terraform_slow tiered_differential_slow
+                 tiered_s3_slow wheel_slow)
 
-file(GLOB interop_tests CONFIGURE_DEPENDS "*_test.py")
+file(GLOB interop_tests CONFIGURE_DEPENDS "*/*_test.py")
 foreach(file ${interop_tests})
     get_filename_component(name "${file}" NAME_WE)
     string(REGEX REPLACE "_test$" "" name "${name}")
-    set(test "interop/${name}")
+    get_filename_component(folder "${file}" DIRECTORY)
+    get_filename_component(feature "${folder}" NAME)
+    set(test "interop/${feature}/${name}")
+
     if(name IN_LIST online_tests)
-        add_test(NAME ${test} COMMAND "${SYSTEM_PYTHON}" -B "${file}")
+        add_test(NAME ${test} COMMAND "${run}" "${file}")
         set_tests_properties(${test} PROPERTIES RESOURCE_LOCK clusters COST 800)
     else()
-        riparium_cluster_test(${test} "${SYSTEM_PYTHON}" -B "${file}")
+        riparium_cluster_test(${test} "${run}" "${file}")
     endif()
     set_tests_properties(${test} PROPERTIES ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin" FIXTURES_REQUIRED interop_dependencies
                          LABELS interop TIMEOUT 900 SKIP_RETURN_CODE 77 SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
@@ -48,11 +54,11 @@ foreach(file ${interop_tests})
 endforeach()
 
 # The longest test starts first.
-set_tests_properties(interop/feature_pairs PROPERTIES COST 950)
+set_tests_properties(interop/msk/feature_pairs PROPERTIES COST 950)
 
 # Longer runs of the fault tests. Each run uses a new seed and prints it.
-foreach(name faults kill schema_registry transactions)
-    riparium_cluster_test("interop/${name}_long" "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
+foreach(name faults/faults faults/kill schemas/schema_registry transactions/transactions)
+    riparium_cluster_test("interop/${name}_long" "${run}" "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
     set_tests_properties("interop/${name}_long" PROPERTIES LABELS slow TIMEOUT 3600 FIXTURES_REQUIRED interop_dependencies
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin;FAULT_ROUNDS=40;KILL_CYCLES=200;COPY_RUNS=20")
 endforeach()
@@ -60,12 +66,6 @@ endforeach()
 add_executable(protobuf_peer peers/protobuf_peer.cpp)
 target_link_libraries(protobuf_peer PRIVATE riparium_serde)
 set_target_properties(protobuf_peer PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
-
-# Replays edge-case requests and compares the responses with those recorded from Apache Kafka.
-add_library(riparium_interop STATIC response_comparison.cpp server_process.cpp server_process.h)
-target_include_directories(riparium_interop PUBLIC "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
-target_link_libraries(riparium_interop PUBLIC riparium_records riparium_test_support Qt6::Core)
-riparium_tests(CLUSTERS LABEL interop LINKS riparium_interop ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
 
 add_executable(avro_peer peers/avro_peer.cpp)
 target_link_libraries(avro_peer PRIVATE riparium_serde)

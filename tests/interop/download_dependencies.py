@@ -3,12 +3,7 @@
 
 CTest runs this once before those tests, because they run in parallel and without network access (tests/isolate).
 """
-import apache_kafka
-import aws_emulator
-import kafka_connect
-import prometheus_test
-import registries
-import streaming_sql
+from harness import apache_kafka, aws_emulator, kafka_connect, prometheus, registries, streaming_sql
 
 
 def main():
@@ -26,7 +21,7 @@ def main():
     aws_emulator.cache_home()
     kafka_connect.install()
     streaming_sql.install()
-    if not prometheus_test.unpacked():
+    if not prometheus.unpacked():
         registries.skip_or_fail('the Debian package prometheus cannot be downloaded')
 
 

@@ -24,7 +24,7 @@ import boto3
 import confluent_kafka
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
-from waiting import until
+from harness.waiting import until
 
 NAME = 'commerce-platform-staging'
 ENDPOINT = 'http://127.0.0.1:4590'

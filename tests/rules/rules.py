@@ -132,7 +132,7 @@ def check_words(path, text):
     for pattern, what in FORBIDDEN:
         for match in re.finditer(pattern, text):
             yield source.line_of(text, match.start()), f'{match.group(0)}: {what}'
-    if path.parts[0] == 'tests' and path.parts[1] != 'bench' and path.parts[1:] != ('interop', 'waiting.py'):
+    if path.parts[0] == 'tests' and path.parts[1] != 'bench' and path.parts[1:] != ('interop', 'harness', 'waiting.py'):
         for match in re.finditer(SLEEPS, text):
             yield source.line_of(text, match.start()), f'{match.group(0)}: a test waits for something, never for time'
 

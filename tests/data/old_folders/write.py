@@ -1,4 +1,4 @@
-"""Writes the folders that tests/interop/old_folders_test.py and tests/engine/gateway open, with an older build.
+"""Writes the folders that tests/interop/storage/old_folders_test.py and tests/engine/gateway open, with an older build.
 
     RIPARIUM_BIN=OLD_BUILD/bin tests/isolate /usr/bin/python3 -B tests/data/old_folders/write.py ARCHIVE.tar.gz
 
@@ -14,9 +14,9 @@ import sys
 import tarfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'interop'))
-import aws  # noqa: E402
-from raw_client import ctl_output, until  # noqa: E402
-from server import Server  # noqa: E402
+from harness import aws  # noqa: E402
+from harness.raw_client import ctl_output, until  # noqa: E402
+from harness.server import Server  # noqa: E402
 
 # The files record where they were written, so the place must say nothing about the machine.
 ROOT = pathlib.Path('/tmp/riparium-old-folders')

@@ -1,6 +1,6 @@
 // Validates every topic and broker config with unusual values and compares the results with Apache Kafka
-// 4.3.1. Kafka's results are in tests/data/configs.tsv.gz, and tests/interop/configs_test.py checks them
-// against Kafka.
+// 4.3.1. Kafka's results are in tests/data/configs.tsv.gz, and tests/interop/protocol/configs_test.py checks
+// them against Kafka.
 
 #include "kafka/metadata/configs/configs.h"
 #include "support/test_program.h"

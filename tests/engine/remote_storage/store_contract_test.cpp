@@ -1,5 +1,5 @@
-// What every ObjectStore must do. interop/tiered_s3_slow_test.py sets RIPARIUM_TEST_S3 to add a real S3
-// server.
+// What every ObjectStore must do. interop/tiered_storage/tiered_s3_slow_test.py sets RIPARIUM_TEST_S3 to add
+// a real S3 server.
 #ifndef Q_MOC_RUN
 #include "engine/remote_storage/store_calls.h"
 #include "kafka/remote_storage/stores/fault_store.h"

@@ -1,4 +1,4 @@
-// interop/avro_slow_test.py compares generated schemas and records with Java's Avro.
+// interop/schemas/avro_slow_test.py compares generated schemas and records with Java's Avro.
 
 #include "samples.h"
 #include "serde/avro/avro_schema.h"

@@ -1,5 +1,5 @@
-// Protobuf schemas as a registry uses them. tests/interop/protobuf_slow_test.py compares with the real
-// library.
+// Protobuf schemas as a registry uses them. tests/interop/schemas/protobuf_slow_test.py compares with the
+// real library.
 
 #include "samples.h"
 #include "serde/byte_reader.h"

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests what the life cycles of IAM, KMS, Secrets Manager, Private CA and Logs resources change for their callers.
 
 terraform_slow_test.py runs the same operations through the AWS provider.
@@ -9,8 +8,8 @@ import subprocess
 import time
 import unittest
 
-import aws
-from aws import expect_error, policy
+from harness import aws
+from harness.aws import expect_error, policy
 
 AWS_POLICY = 'arn:aws:iam::aws:policy/'
 

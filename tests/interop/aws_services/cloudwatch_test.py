@@ -1,15 +1,14 @@
-#!/usr/bin/env python3
 """CloudWatch through boto3, in the CBOR protocol that current SDKs for Go and Java use: metric math, alarms, tags and dashboards."""
 import datetime
 import json
 import unittest
 import unittest.mock
 
-import aws
-from aws import expect_error
-from raw_client import ctl_output
-from server import Folder
-from waiting import until
+from harness import aws
+from harness.aws import expect_error
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.waiting import until
 
 ABOVE = {'ComparisonOperator': 'GreaterThanThreshold', 'EvaluationPeriods': 1}
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The real component aws-emulator behind the gateway: its isolation, its functions' roles, and its state after it or Riparium is killed."""
 import io
 import json
@@ -10,10 +9,10 @@ import subprocess
 import unittest
 import zipfile
 
-import aws_emulator
-from aws import Account, check_response, expect_error, policy
-from server import CTL, Folder
-from waiting import until
+from harness import aws_emulator
+from harness.aws import Account, check_response, expect_error, policy
+from harness.server import CTL, Folder
+from harness.waiting import until
 
 HANDLER = '''
 import os, subprocess, boto3

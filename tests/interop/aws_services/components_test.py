@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """`ripariumctl components` with package indexes that fail. components_slow_test.py covers the real installation."""
 import fcntl
 import http.server
@@ -10,7 +9,7 @@ import tempfile
 import threading
 import unittest
 
-from server import CTL, ROOT
+from harness.server import CTL, ROOT
 
 LOCK = ROOT / 'engine/services/components/aws_emulator/requirements.txt'
 FIRST_PACKAGE, FIRST_VERSION = LOCK.read_text().splitlines()[1].split()[0].split('==')

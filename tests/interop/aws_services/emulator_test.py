@@ -1,23 +1,20 @@
-#!/usr/bin/env python3
 """The component aws-emulator behind the gateway: the operations of the allow-list work, and the others are refused."""
 import io
 import json
 import os
-import pathlib
 import re
 import subprocess
 import sys
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
-from aws import expect_error
-from raw_client import ctl_output
-from server import Folder, ripariumctl
-from waiting import until
+from harness import aws, aws_emulator
+from harness.aws import expect_error
+from harness.raw_client import ctl_output
+from harness.server import ROOT, Folder, ripariumctl
+from harness.waiting import until
 
-ALLOW_LIST = pathlib.Path(__file__).resolve().parents[2] / 'engine/aws/gateway/upstream/allow_list.cpp'
+ALLOW_LIST = ROOT / 'engine/aws/gateway/upstream/allow_list.cpp'
 ROLE = 'arn:aws:iam::000000000000:role/r'
 TAGS = [{'Key': 'a', 'Value': 'b'}]
 # Sends ApiVersions to HOST:PORT, and prints what became of it. The second argument is the timeout in seconds.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """boto3 and the user guide's commands against the real component aws-emulator, through the gateway."""
 import contextlib
 import io
@@ -10,13 +9,9 @@ import subprocess
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
-import forwarding_test
-import guide
-import guide_test
-from server import CTL, Folder
-from waiting import until
+from harness import aws, aws_emulator, forwarding, guide, guide_shell
+from harness.server import CTL, Folder
+from harness.waiting import until
 
 
 def setUpModule():
@@ -38,8 +33,8 @@ class RealEmulator(unittest.TestCase):
         self.assertTrue(s3.get_object(Bucket='files', Key='day=1/a b')['Body'].read() == body)
         self.assertEqual(s3.get_object(Bucket='files', Key='day=1/a b', Range='bytes=5-9')['Body'].read(), body[5:10])
         put, get = (s3.generate_presigned_url(name, {'Bucket': 'files', 'Key': 'link'}) for name in ('put_object', 'get_object'))
-        self.assertEqual(forwarding_test.send(put, 'PUT', b'shared')[0], 200)
-        self.assertEqual(forwarding_test.send(get)[:2], (200, 'shared'))
+        self.assertEqual(forwarding.send(put, 'PUT', b'shared')[0], 200)
+        self.assertEqual(forwarding.send(get)[:2], (200, 'shared'))
         s3.delete_object(Bucket='files', Key='link')
         self.assertEqual([item['Key'] for item in s3.list_objects_v2(Bucket='files')['Contents']], ['day=1/a b'])
 
@@ -72,7 +67,7 @@ class RealEmulator(unittest.TestCase):
         vpc = ec2.create_vpc(CidrBlock='10.0.0.0/16')['Vpc']['VpcId']
         subnets = [ec2.create_subnet(VpcId=vpc, CidrBlock=f'10.0.{number}.0/24', AvailabilityZone=region + zone)['Subnet'] for number, zone in enumerate('ca')]
         s3.create_bucket(Bucket='logs', CreateBucketConfiguration={'LocationConstraint': region})
-        request = forwarding_test.cluster_in(*(subnet['SubnetId'] for subnet in subnets),
+        request = forwarding.cluster_in(*(subnet['SubnetId'] for subnet in subnets),
                                              LoggingInfo={'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': 'logs'}}})
         request['BrokerNodeGroupInfo']['SecurityGroups'] = [ec2.create_security_group(GroupName='msk', Description='MSK', VpcId=vpc)['GroupId']]
         self.account.call_raw('PutSettings', strict=True)
@@ -83,7 +78,7 @@ class RealEmulator(unittest.TestCase):
         until(lambda: s3.list_objects_v2(Bucket='logs', Prefix='AWSLogs/').get('Contents'), 'the logs are in the bucket')
 
     def test_the_guide_copies_a_kinesis_stream_into_a_topic(self):
-        with Folder() as root, contextlib.closing(guide_test.Terminal(pathlib.Path(root))) as terminal:
+        with Folder() as root, contextlib.closing(guide_shell.Terminal(pathlib.Path(root))) as terminal:
             terminal.environment.update(self.account.environment_of())
             terminal.environment['PATH'] = f'{root}/bin:{os.path.dirname(CTL)}:/usr/bin:/bin'
             (terminal.folder / 'account').symlink_to(self.account.folder)
@@ -98,7 +93,7 @@ class Lifecycle(unittest.TestCase):
     def test_the_component_starts_only_when_needed_and_a_copied_state_needs_approval(self):
         with Folder() as root:
             with aws.Account(f'{root}/own') as account:
-                account.create('plain', Provisioned=forwarding_test.cluster_in('subnet-a', 'subnet-b'))
+                account.create('plain', Provisioned=forwarding.cluster_in('subnet-a', 'subnet-b'))
                 self.assertEqual(len(account.client('ec2').describe_subnets(SubnetIds=aws.SUBNETS)['Subnets']), 3)
                 self.assertFalse(os.path.exists(f'{root}/own/aws-emulator'))
                 account.client('s3').create_bucket(Bucket='kept')

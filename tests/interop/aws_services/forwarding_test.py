@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The gateway in front of a fake AWS emulator: authentication, authorization, streaming, errors, subnets and broker logs."""
 import gzip
 import hashlib
@@ -15,14 +14,16 @@ import unittest
 import urllib.parse
 from unittest import mock
 
-import aws
 import confluent_kafka.admin
-from aws import expect_error
+
+from harness import aws
+from harness.aws import expect_error
 from botocore import auth, awsrequest, credentials
-from other_user_test import MADE_UP_KEYS, OTHER_UID, RELAY
-from raw_client import ctl_output
-from server import CTL, Folder
-from waiting import until
+from harness.forwarding import cluster_in, send
+from harness.impostors import MADE_UP_KEYS, OTHER_UID, RELAY
+from harness.raw_client import ctl_output
+from harness.server import CTL, Folder
+from harness.waiting import until
 
 SUBNET_AZS = {'subnet-east': 'use1-az4', 'subnet-west': 'use1-az2', 'subnet-west2': 'use1-az2'}
 MIB = 1 << 20
@@ -76,23 +77,6 @@ def start_emulator(test_class):
     threading.Thread(target=emulator.serve_forever, args=(0.01,), daemon=True).start()
     test_class.addClassCleanup(emulator.shutdown)
     return f'http://127.0.0.1:{emulator.server_port}'
-
-
-def send(url, method='GET', body=None, **headers):
-    """Sends exactly this request. Returns (status, body, headers)."""
-    _, _, host, target = url.split('/', 3)
-    connection = http.client.HTTPConnection(host, timeout=60)
-    connection.request(method, '/' + target, body, {name.replace('_', '-'): value for name, value in headers.items()})
-    response = connection.getresponse()
-    result = response.status, response.read().decode(), response.headers
-    connection.close()
-    return result
-
-
-def cluster_in(*subnets, **more):
-    request = aws.provisioned(**aws.PLAIN, **more)
-    request['BrokerNodeGroupInfo']['ClientSubnets'] = list(subnets)
-    return request
 
 
 class Forwarding(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the bash, zsh and fish completion and the man page, which are generated from the command table."""
 import os
 import re
@@ -6,7 +5,7 @@ import shutil
 import subprocess
 import unittest
 
-from server import BIN, CTL
+from harness.server import BIN, CTL
 
 # Each prints the candidates of "$@", of which the last one is being typed.
 SHELLS = {

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the control socket of a running cluster and the `ripariumctl --data-dir DIR` commands that use it."""
 import json
 import os
@@ -9,21 +8,11 @@ import subprocess
 import threading
 import unittest
 
-from clients import admin, create_topic
 from confluent_kafka.admin import NewTopic
-from server import CTL, Folder, Server, run_cli
 
-
-def ctl(folder, *args):
-    """Runs ripariumctl and returns (exit code, stdout, stderr)."""
-    done = run_cli('--data-dir', folder, *args, code=None)
-    return done.returncode, done.stdout, done.stderr
-
-
-def status(folder):
-    code, out, error = ctl(folder, 'status', '--json')
-    assert code == 0, error
-    return json.loads(out)
+from harness.clients import admin, create_topic
+from harness.control import ctl, status
+from harness.server import CTL, Folder, Server
 
 
 class Control(unittest.TestCase):

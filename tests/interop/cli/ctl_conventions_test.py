@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 """The conventions of ripariumctl: spellings, cluster selection, confirmations, prompts, progress and dry runs."""
 import contextlib
 import json
 import os
 import pathlib
-import pty
 import re
 import shutil
 import socket
@@ -12,8 +10,9 @@ import subprocess
 import unittest
 from unittest import mock
 
-from server import CTL, Folder, Server, temporary_state_dir, serve, run_cli
-from waiting import attempts
+from harness.ctl_case import CtlTest
+from harness.server import CTL, Folder, Server, serve, temporary_state_dir
+from harness.waiting import attempts
 
 TIMEOUT = 120
 OTHER_UID = 65534
@@ -25,32 +24,6 @@ OLD_OPTIONS = {'topic create': '--bootstrap=a:1 --replicas=1', 'topic alter': '-
                'consume': '--count=1 --committed', 'workload': '--for=1s', 'quota set': '--client=a', 'capture': '--replicas',
                'serve': '--in-cluster=tls --loops=1', 'aws serve': '--known-credentials --any-credentials --enforce --slow',
                'certificate import': '--authority=a', 'alarm add': '--quiet'}
-
-for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR'):
-    os.environ.pop(variable, None)
-
-
-class CtlTest(unittest.TestCase):
-    def ctl(self, line, *args, code=0, stdin=''):
-        return run_cli(*line.split(), *args, code=code, stdin=stdin)
-
-    def json(self, line, *args):
-        return json.loads(self.ctl(line, *args, '-o', 'json').stdout)
-
-    def on_terminal(self, line, reply, stderr=None):
-        """Returns the exit code and what the terminal showed."""
-        ours, theirs = pty.openpty()
-        self.addCleanup(os.close, ours)
-        os.write(ours, reply.encode() + b'\n')
-        with subprocess.Popen([CTL, *line.split()], stdin=theirs, stdout=subprocess.DEVNULL, stderr=stderr or theirs) as process:
-            os.close(theirs)
-            shown = b''
-            try:
-                while chunk := os.read(ours, 4096):
-                    shown += chunk
-            except OSError:  # The process has closed the terminal.
-                pass
-        return process.returncode, shown.decode()
 
 
 class Spellings(CtlTest):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Scripts depend on the JSON of ripariumctl, so no key of data/cli_json.txt may disappear or change its type.
 
 RIPARIUM_REGENERATE=1 rewrites that file. Review the difference, and leave out keys that appear only for a moment.
@@ -9,11 +8,11 @@ import re
 import unittest
 
 import confluent_kafka
-import kafka_connect
-import streaming_sql
-from feature_pairs_test import Deployment
-from server import ROOT, ripariumctl
-from waiting import until_equal
+
+from harness import kafka_connect, streaming_sql
+from harness.deployment import Deployment
+from harness.server import ROOT, ripariumctl
+from harness.waiting import until_equal
 
 GOLDEN = ROOT / 'tests/data/cli_json.txt'
 TYPES = {dict: 'object', list: 'array', str: 'string', bool: 'boolean', int: 'number', float: 'number'}

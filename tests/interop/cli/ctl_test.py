@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl topic`, `config`, `produce` and `consume`, with --data-dir and with bootstrap addresses."""
 import json
 import os
@@ -7,9 +6,9 @@ import re
 import subprocess
 import unittest
 
-import clients
-from client_commands import ClientCommands
-from server import CTL, serve, ripariumctl
+from harness import clients
+from harness.client_commands import ClientCommands
+from harness.server import CTL, ripariumctl, serve
 
 TIMEOUT = 60
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """An interrupted reassignment leaves no throttle behind."""
 import json
 import pathlib
@@ -6,8 +5,8 @@ import signal
 import subprocess
 import unittest
 
-from server import CTL, Folder, Server, die_with_parent
-from waiting import until
+from harness.server import CTL, Folder, Server, die_with_parent
+from harness.waiting import until
 
 
 class InterruptedReassignments(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl run`, which starts a temporary cluster for one command, exits with that command's code and cleans up."""
 import json
 import os
@@ -9,9 +8,9 @@ import signal
 import subprocess
 import unittest
 
-import clients
-from server import CTL, Folder
-from waiting import until, until_equal
+from harness import clients
+from harness.server import CTL, Folder
+from harness.waiting import until, until_equal
 
 TIMEOUT = 30
 

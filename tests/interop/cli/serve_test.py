@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl serve`: it prints one line of JSON, shuts down cleanly, and changes nothing when it refuses to start."""
 import json
 import os
@@ -10,25 +9,12 @@ import subprocess
 import tempfile
 import unittest
 
-import clients
-from control_test import status
-from server import CTL, Folder, Server, temporary_state_dir
+from harness import clients
+from harness.control import status
+from harness.refusals import refused, snapshot
+from harness.server import CTL, Folder, Server, temporary_state_dir
 
 RECORDS = [(b'k%d' % number, b'v', []) for number in range(100)]
-
-
-def refused(*arguments, **options):
-    """Runs serve, expects exit code 1 and an empty stdout, and returns stderr."""
-    done = subprocess.run([CTL, 'serve', *arguments], capture_output=True, timeout=120, check=False, **options)
-    error = done.stderr.decode()
-    if done.returncode != 1 or done.stdout or not error.strip():
-        raise AssertionError(f'exit {done.returncode}, stdout {done.stdout!r}, stderr {error!r}')
-    return error
-
-
-def snapshot(folder):
-    """Returns the size and modification time of every file below the folder."""
-    return {str(path): (path.stat().st_size, path.stat().st_mtime_ns) for path in pathlib.Path(folder).rglob('*')}
 
 
 class Serve(unittest.TestCase):

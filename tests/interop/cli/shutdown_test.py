@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 """After SIGTERM, a process ends within its deadline, whatever hangs (decision 0107)."""
 import os
 import signal
 import subprocess
 import unittest
 
-from server import CTL, Folder, Server
+from harness.server import CTL, Folder, Server
 
 DEADLINE_SECONDS = 15  # Ten, and some more for a busy machine.
 

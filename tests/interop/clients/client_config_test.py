@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that real clients connect with the unmodified output of `ripariumctl client-config` and `certificate issue`."""
 import json
 import pathlib
@@ -7,13 +6,11 @@ import subprocess
 import sys
 import unittest
 
-import apache_kafka
-import clients
 import confluent_kafka
 import kafka
-import registries
-import server
-from waiting import until
+
+from harness import apache_kafka, clients, registries, server
+from harness.waiting import until
 
 TOPIC = 'configured'
 MAIN = '''package main

@@ -1,11 +1,8 @@
-#!/usr/bin/env python3
 """Real clients read each other's records, with every codec and with keys, headers, null, empty and 10 MB values."""
 import random
 import unittest
 
-import clients
-import segments
-import server
+from harness import clients, segments, server
 
 RECORDS = [
     (b'key', b'value', []),

@@ -1,14 +1,12 @@
-#!/usr/bin/env python3
 """Runs the client contract (contract.py) with the current releases of confluent-kafka (librdkafka) and kafka-python."""
 import subprocess
 import sys
 import unittest
 
-import clients
-import registries
-from contract import Contract
-from peer import Peer
-from server import Server
+from harness import clients, registries
+from harness.contract import Contract
+from harness.peer import Peer
+from harness.server import Server
 
 
 class Current(Contract):

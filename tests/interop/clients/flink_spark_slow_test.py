@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs every block of resources/guide/flink-spark.md as it is written, and checks the output that the page shows.
 
 The installation blocks run once, into build/. The others run under tests/isolate, because the page uses a fixed address.
@@ -11,15 +10,13 @@ import shutil
 import sys
 import unittest
 
-import guide
-import guide_test
-import registries
-from server import ROOT, Folder
+from harness import guide, guide_shell, registries
+from harness.server import ROOT, Folder
 
-BLOCKS = guide_test.blocks_to_run(guide.FOLDER / 'flink-spark.md')
+BLOCKS = guide_shell.blocks_to_run(guide.FOLDER / 'flink-spark.md')
 ENGINES = ('Flink', 'Spark')
 ISOLATED = 'RIPARIUM_TEST_ISOLATED'
-guide_test.TIMEOUT = 900
+guide_shell.TIMEOUT = 900
 
 
 def install(engine):
@@ -39,7 +36,7 @@ class Recipes(unittest.TestCase):
         shared = [block for block in BLOCKS if not any(name in block.heading for name in ENGINES)]
         recipe = [block for block in BLOCKS if engine in block.heading and block.heading != f'Install {engine}']
         self.assertEqual(recipe[-1].kind, 'text output')
-        with Folder() as root, contextlib.closing(guide_test.Terminal(pathlib.Path(root))) as terminal:
+        with Folder() as root, contextlib.closing(guide_shell.Terminal(pathlib.Path(root))) as terminal:
             (terminal.folder / engine.lower()).symlink_to(install(engine))
             terminal.environment['JAVA_TOOL_OPTIONS'] = f'-XX:TieredStopAtLevel=1 -Duser.home={root} -Djava.io.tmpdir={root}'
             for block in shared + recipe:

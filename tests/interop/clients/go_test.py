@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """Runs the client contract (contract.py) with franz-go, sarama and kafka-go."""
 import contextlib
 import unittest
 
-import registries
-from contract import Contract, printed_records
-from peer import Peer
-from server import Server
+from harness import registries
+from harness.contract import Contract, printed_records
+from harness.peer import Peer
+from harness.server import Server
 
 
 class Go(Contract):

@@ -1,9 +1,8 @@
-#!/usr/bin/env python3
 """Runs the client contract (contract.py) with Java's kafka-clients 3.9 and with the newest release."""
 import unittest
 
-import apache_kafka
-from contract import Contract
+from harness import apache_kafka
+from harness.contract import Contract
 
 
 class Java(Contract):

@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """Runs the client contract (contract.py) with kafkajs and @platformatic/kafka."""
 import unittest
 
-import registries
-from contract import Contract
-from peer import Peer
+from harness import registries
+from harness.contract import Contract
+from harness.peer import Peer
 
 
 class Node(Contract):

@@ -1,10 +1,8 @@
-#!/usr/bin/env python3
 """Each client produces 200,000 records to 6 partitions. They must be read back byte for byte, once and in order."""
 import random
 import unittest
 
-import clients
-import server
+from harness import clients, server
 
 RECORDS = 200_000
 PARTITIONS = 6

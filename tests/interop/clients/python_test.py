@@ -1,21 +1,18 @@
-#!/usr/bin/env python3
 """Runs the client contract (contract.py) with kcat, librdkafka and kafka-python."""
 import os
-import pathlib
 import sys
 import unittest
 
-from contract import Contract
-from peer import Peer
-
-HERE = pathlib.Path(__file__).resolve().parent
+from harness.contract import Contract
+from harness.peer import Peer
+from harness.registries import PEERS
 
 
 class Python(Contract):
     @classmethod
     def start(cls):
-        return Peer(sys.executable, '-B', HERE / 'peers/pythons.py', cls.name, cls.server.bootstrap,
-                    env={**os.environ, 'PYTHONPATH': str(HERE)})
+        return Peer(sys.executable, '-B', PEERS / 'pythons.py', cls.name, cls.server.bootstrap,
+                    env={**os.environ, 'PYTHONPATH': str(PEERS.parent)})
 
 
 class Kcat(Python, unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The examples of the window's Connect dialog and the user guide's AWS exports run as they stand, with the current release of each client.
 
 The dialog's Go example and the secured configurations come from `ripariumctl client-config`: see client_config_test.py and msk_iam_test.py.
@@ -10,11 +9,7 @@ import subprocess
 import sys
 import unittest
 
-import apache_kafka
-import aws
-import clients
-import registries
-import server
+from harness import apache_kafka, aws, clients, registries, server
 
 SNIPPETS = {name: code for name, _, code in re.findall(r'constexpr auto (\w+?)(?:_snippet)? = R"(\w*)\((.*?)\)\2";',
                                                        (server.ROOT / 'ui/features/home/connect_snippets.cpp').read_text(), re.S)}

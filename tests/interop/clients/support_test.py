@@ -1,17 +1,16 @@
-#!/usr/bin/env python3
 """Checks that the client table in engine/FIDELITY.md matches clients.tsv."""
 import unittest
 
-import support
+from harness import support
 
 
 class Support(unittest.TestCase):
     def test_fidelity_md_has_the_current_client_table(self):
         self.assertIn(support.BEGIN, support.PAGE.read_text())
-        self.assertEqual(support.page(), support.PAGE.read_text(), 'run tests/interop/support.py')
+        self.assertEqual(support.page(), support.PAGE.read_text(), 'run tests/interop/harness/support.py')
 
     def test_every_listed_capability_is_tested(self):
-        from contract import CAPABILITIES  # pylint: disable=import-outside-toplevel
+        from harness.contract import CAPABILITIES  # pylint: disable=import-outside-toplevel
         self.assertEqual(list(CAPABILITIES), list(support.TITLES))
         for client, capabilities in support.allowed().items():
             self.assertLessEqual(capabilities, set(CAPABILITIES), client)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests each of Apache Kafka's command-line tools, all in one JVM. See java_groups_test.py and java_transactions_test.py for the
 rest.
 """
@@ -9,11 +8,9 @@ import re
 import subprocess
 import unittest
 
-import apache_kafka
-import clients
-import fault_harness
-from server import serve
-from waiting import retries
+from harness import apache_kafka, clients, fault_harness
+from harness.server import serve
+from harness.waiting import retries
 
 RECORDS = 100
 

@@ -1,15 +1,14 @@
-#!/usr/bin/env python3
 """Dump and apply with Lambda mappings, Firehose streams and SQL."""
 import json
 import subprocess
 import unittest
 
-import aws
-from document_test import DocumentTest
-from lambda_test import create_cluster
-from server import CTL
-from streaming_sql import SqlCluster
-from waiting import until
+from harness import aws
+from harness.document_case import DocumentTest
+from harness.lambda_case import create_cluster
+from harness.server import CTL
+from harness.streaming_sql import SqlCluster
+from harness.waiting import until
 
 
 class Rebuilding(DocumentTest):

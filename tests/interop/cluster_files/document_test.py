@@ -1,40 +1,18 @@
-#!/usr/bin/env python3
 """Cluster files: their errors and schema, and serve, run, apply, dump, compare and clone."""
 import concurrent.futures
 import copy
 import json
 import os
-import pathlib
 import subprocess
 import unittest
 
-from raw_client import first_connection
-from server import CTL, ROOT, Folder, Server, temporary_state_dir, run_cli
-from waiting import until
+from harness.document_case import DocumentTest
+from harness.raw_client import first_connection
+from harness.server import CTL, ROOT, Server
+from harness.waiting import until
 
-os.environ.update(XDG_CONFIG_HOME=temporary_state_dir(), CHECKOUT_PASSWORD='hunter2-secret')
-for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR', 'RIPARIUM_CONTEXT'):
-    os.environ.pop(variable, None)
 
 EXAMPLE = ROOT / 'resources/examples/shop.yaml'
-
-
-class DocumentTest(unittest.TestCase):
-    def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(Folder()))
-
-    def ctl(self, *arguments, code=0, stdin=''):
-        return run_cli(*arguments, code=code, stdin=stdin, cwd=self.folder)
-
-    def write(self, name, content):
-        (self.folder / name).write_text(content if isinstance(content, str) else json.dumps(content, indent=1))
-        return name
-
-    def error(self, content, name='bad.yaml'):
-        return self.ctl('document', 'validate', self.write(name, content), code=1).stderr
-
-    def values(self, topic, *cluster):
-        return sorted(self.ctl('consume', topic, '--format', r'%s\n', *cluster).stdout.splitlines())
 
 
 class InvalidFiles(DocumentTest):

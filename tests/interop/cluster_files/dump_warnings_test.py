@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A dump names each query and connector that an earlier version stored, because creating it again changes its meaning."""
 import http.server
 import json
@@ -8,9 +7,9 @@ import unittest
 
 import confluent_kafka
 
-from server import run_cli, serve
-from streaming_sql import SqlServer
-from waiting import until_equal
+from harness.server import run_cli, serve
+from harness.streaming_sql import SqlServer
+from harness.waiting import until_equal
 
 
 def replaced(key, name):

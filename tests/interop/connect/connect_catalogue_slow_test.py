@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The catalogue's third-party plugins and Riparium's converters move records, with the configurations of the user guide."""
 import base64
 import contextlib
@@ -11,15 +10,11 @@ import sqlite3
 import sys
 import unittest
 
-import serializers  # First, so that the current confluent-kafka is loaded instead of the system's.
-import aws
-import aws_emulator
-import database_servers
-import guide
-import registries
-from connect_case import ConnectCase
-from database_servers import MongoDb, MySql, PostgreSql
-from server import Folder, Server
+from harness import serializers  # First, so that the current confluent-kafka is loaded instead of the system's.
+from harness import aws, aws_emulator, database_servers, guide, registries
+from harness.connect_case import ConnectCase
+from harness.database_servers import MongoDb, MySql, PostgreSql
+from harness.server import Folder, Server
 
 import fastavro  # The module serializers adds it to the path.
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The worker extension on two real workers: access control, translation, task reports and previews."""
 import base64
 import json
@@ -9,7 +8,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from connect_case import ConnectCase
+from harness.connect_case import ConnectCase
 
 PROTOBUF = 'io.confluent.connect.protobuf.ProtobufConverter'
 OUR_PROTOBUF = 'io.riparium.connect.converters.ProtobufConverter'

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Makes connectors fail on a real worker, and checks the cause and the fix that `ripariumctl connector` reports."""
 import json
 import os
@@ -6,10 +5,10 @@ import pathlib
 import signal
 import unittest
 
-from database_servers import PostgreSql, download
-from kafka_connect import ConnectServer
-from server import Folder, run_cli
-from waiting import attempts
+from harness.database_servers import PostgreSql, download
+from harness.kafka_connect import ConnectServer
+from harness.server import Folder, run_cli
+from harness.waiting import attempts
 
 PLAIN_JSON = {'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
               'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}

@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """A configuration for Confluent's JDBC sink keeps its meaning in PostgreSQL, although Debezium's sink runs it."""
 import json
 import time
 import unittest
 
-import database_servers
-from connect_case import ConnectCase
-from database_servers import PostgreSql
+from harness import database_servers
+from harness.connect_case import ConnectCase
+from harness.database_servers import PostgreSql
 
 SINK = 'io.confluent.connect.jdbc.JdbcSinkConnector'
 FIELDS = [{'field': 'seatNo', 'type': 'int32'}, {'field': 'op', 'type': 'string', 'optional': True, 'default': 'unknown'}]

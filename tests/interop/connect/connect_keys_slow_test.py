@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Each row of the key tables in engine/java/extension/src/main/resources/keys holds on a worker.
 
 The JDBC sink's supported rows are in connect_jdbc_sink_slow_test.py, and some others in connect_own_plugins_slow_test.py.
@@ -27,13 +26,12 @@ import urllib.parse
 import urllib.request
 from unittest import mock
 
-import aws
-import database_servers
-from database_servers import MySql, OpenSearch, PostgreSql
-from own_connectors_case import BYTES, JDBC, PARTITIONER, S3_SINK, S3_SOURCE, OwnConnectorsCase, dead_letters, format_class, pyarrow
-from server import Folder
+from harness import aws, database_servers
+from harness.database_servers import MySql, OpenSearch, PostgreSql
+from harness.own_connectors_case import BYTES, JDBC, PARTITIONER, S3_SINK, S3_SOURCE, OwnConnectorsCase, dead_letters, format_class, pyarrow
+from harness.server import ROOT, Folder
 
-RESOURCES = pathlib.Path(__file__).parents[2] / 'engine/java/extension/src/main/resources'
+RESOURCES = ROOT / 'engine/java/extension/src/main/resources'
 HTTP, SPLUNK = 'io.confluent.connect.http.HttpSinkConnector', 'com.splunk.kafka.connect.SplunkSinkConnector'
 ELASTIC, AIVEN = 'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector', 'io.aiven.kafka.connect.opensearch.OpensearchSinkConnector'
 PROTOBUF, JSON_SCHEMA = 'io.confluent.connect.protobuf.ProtobufConverter', 'io.confluent.connect.json.JsonSchemaConverter'

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Each connector of the plugin riparium-connectors moves records, all on one worker.
 
 PostgreSQL, MySQL and OpenSearch are real. AWS is Riparium's endpoint with the emulator. Splunk is a stand-in.
@@ -21,11 +20,11 @@ import unittest
 import urllib.error
 from unittest import mock
 
-import database_servers
-from database_servers import MySql, OpenSearch, PostgreSql
-from own_connectors_case import (BYTES, ENVELOPE, JDBC, PARTITIONER, S3_SINK, S3_SOURCE, OwnConnectorsCase, change, dead_letters, format_class,
-                                 pyarrow)
-from server import Folder
+from harness import database_servers
+from harness.database_servers import MySql, OpenSearch, PostgreSql
+from harness.own_connectors_case import (BYTES, ENVELOPE, JDBC, PARTITIONER, S3_SINK, S3_SOURCE, OwnConnectorsCase, change, dead_letters, format_class,
+                                         pyarrow)
+from harness.server import Folder
 
 
 class Receiver(http.server.BaseHTTPRequestHandler):

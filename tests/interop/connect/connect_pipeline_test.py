@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """One real Kafka Connect worker runs a pipeline from a cluster file, and `ripariumctl connector` operates it."""
 import contextlib
 import json
@@ -8,9 +7,10 @@ import signal
 import unittest
 
 import kafka
-import kafka_connect
-from server import Folder, Server, run_cli
-from waiting import until
+
+from harness import kafka_connect
+from harness.server import Folder, Server, run_cli
+from harness.waiting import until
 
 STRING = 'org.apache.kafka.connect.storage.StringConverter'
 JSON_VALUES = {'key.converter': STRING, 'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}

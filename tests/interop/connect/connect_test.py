@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A distributed Kafka Connect worker copies a file through a topic into another file, and resumes after a restart."""
 import json
 import pathlib
@@ -7,9 +6,9 @@ import unittest
 import urllib.error
 import urllib.request
 
-import apache_kafka
-from server import Folder, die_with_parent, serve
-from waiting import attempts, until
+from harness import apache_kafka
+from harness.server import Folder, die_with_parent, serve
+from harness.waiting import attempts, until
 
 REST = '127.201.0.2:8083'
 TIMEOUT = 90

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests real Kafka Connect workers: every listener, faults, stopping and the reports of failures."""
 import base64
 import json
@@ -12,9 +11,9 @@ import unittest
 import urllib.error
 import urllib.request
 
-from kafka_connect import ConnectServer, install
-from server import CTL, Folder
-from waiting import until
+from harness.kafka_connect import ConnectServer, install
+from harness.server import CTL, Folder
+from harness.waiting import until
 
 STRINGS = {'value.converter': 'org.apache.kafka.connect.storage.StringConverter'}
 

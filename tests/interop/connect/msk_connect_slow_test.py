@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs connectors through boto3 with real workers, the AWS emulator and MySQL. Only the faults are injected by other means."""
 import contextlib
 import gzip
@@ -12,16 +11,10 @@ import time
 import unittest
 import zipfile
 
-import apache_kafka
-import aws
-import aws_emulator
-import database_servers
-import kafka_connect
-import msk_connect
-import registries
-from msk_connect import FILE_SINK, create_plugin, eventually, settled
-from raw_client import ctl_output
-from server import Folder
+from harness import apache_kafka, aws, aws_emulator, database_servers, kafka_connect, msk_connect, registries
+from harness.msk_connect import FILE_SINK, create_plugin, eventually, settled
+from harness.raw_client import ctl_output
+from harness.server import Folder
 
 registries.OPTIONAL_WHEELS['pyarrow'] = 'pyarrow==27.0.0'
 apache_kafka.OPTIONAL_ARTIFACTS.update({'older-aws-sdk': [f'software.amazon.awssdk:{it}:2.29.52' for it in ('secretsmanager', 'ssm')],

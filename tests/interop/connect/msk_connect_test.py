@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Calls every operation of MSK Connect through boto3. The component `connect` is not installed, so no JVM starts."""
 import hashlib
 import http.server
@@ -10,12 +9,12 @@ import threading
 import unittest
 import zipfile
 
-import aws
-from msk_connect import (CONVERTERS, FILE_SINK, IAM_CLUSTER, connector_request, create_plugin, create_role, delete_connector, encoded, fixed,
-                         location, scaling, settled)
-from plugins_test import class_file, zipped
-from server import CTL, Folder, temporary_state_dir
-from waiting import until
+from harness import aws
+from harness.msk_connect import (CONVERTERS, FILE_SINK, IAM_CLUSTER, connector_request, create_plugin, create_role, delete_connector, encoded, fixed,
+                                 location, scaling, settled)
+from harness.plugins_case import class_file, zipped
+from harness.server import CTL, Folder, temporary_state_dir
+from harness.waiting import until
 
 
 def archive(name, content):

@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """`ripariumctl plugin` with the real Java, Maven and Maven Central."""
 import pathlib
 import shutil
 import unittest
 import zipfile
 
-import kafka_connect
-from plugins_test import PrivateCache
+from harness import kafka_connect
+from harness.plugins_case import PrivateCache
 
 
 def connector_classes(folder):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A live Connect worker in a container whose published listener admits anonymous clients."""
 import json
 import subprocess
@@ -7,10 +6,10 @@ import sys
 from confluent_kafka import Consumer, KafkaException
 from confluent_kafka.admin import AdminClient, ConfigResource, NewPartitions, NewTopic
 
-import aws
-from container_test import CONTAINER, ContainerCase, main
-from kafka_connect import CACHE_HOME, ConnectServer, install
-from server import as_helper, ripariumctl, run_cli
+from harness import aws
+from harness.container_case import CONTAINER, ContainerCase, main
+from harness.kafka_connect import CACHE_HOME, ConnectServer, install
+from harness.server import as_helper, ripariumctl, run_cli
 
 BOOTSTRAP, GROUP, CONFIGS = f'{CONTAINER}:9092', '__riparium_connect', '__riparium_connect_configs'
 HALF_CLOSING_CLIENT = '''

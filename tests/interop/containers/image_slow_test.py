@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The container images under podman: Testcontainers, compose files, volumes, listeners and attach.
 
 It builds both images, unless RIPARIUM_IMAGES names a folder that has them.
@@ -13,16 +12,14 @@ import sys
 import time
 import unittest
 
-import apache_kafka
-import containers
-import registries
-from containers import logs, podman, run
-from server import BIN, CTL, ROOT, Folder, ripariumctl, run_cli
-from waiting import attempts, until, until_equal
+from harness import apache_kafka, containers, registries
+from harness.containers import logs, podman, run
+from harness.server import BIN, CTL, ROOT, Folder, ripariumctl, run_cli
+from harness.waiting import attempts, until, until_equal
 
 IMAGE, FULL_IMAGE = 'localhost/riparium', 'localhost/riparium-full'
 RUN, DATA, TOKEN = '/etc/kafka/docker/run', '/var/lib/kafka/data', 'a-token-for-this-test'
-COMPOSE, COMPOSE_FILES = 'docker-compose=5.5.1', ROOT / 'tests/interop/compose'
+COMPOSE, COMPOSE_FILES = 'docker-compose=5.5.1', ROOT / 'tests/interop/containers/compose'
 PEERS = registries.PEERS / 'testcontainers'
 registries.OPTIONAL_WHEELS['testcontainers'] = 'testcontainers==4.15.0 packaging==25.0'
 apache_kafka.OPTIONAL_ARTIFACTS['testcontainers'] = ['org.testcontainers:testcontainers-kafka:2.0.5',

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Discovers a cluster through Riparium's own AWS endpoint, and logs in to its IAM listener with each source of credentials."""
 import json
 import os
@@ -6,12 +5,11 @@ import pathlib
 import unittest
 from unittest import mock
 
-import aws
-import contexts_test
-from server import Folder
+from harness import aws, ctl_case
+from harness.server import Folder
 
 
-class Msk(contexts_test.ContextTest):
+class Msk(ctl_case.ContextTest):
     @classmethod
     def setUpClass(cls):
         aws.serve(cls, '--enforce-iam')

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs ripariumctl with contexts and --command-config against a secured Riparium cluster. See contexts_msk_test.py for IAM."""
 import json
 import os
@@ -8,20 +7,10 @@ import threading
 import unittest
 from unittest import mock
 
-import ctl_conventions_test
-from server import CTL, Folder, Server, serve, temporary_state_dir
+from harness.ctl_case import ContextTest
+from harness.server import CTL, Folder, Server, serve, temporary_state_dir
 
 PASSWORD = 'pa"ss word'
-
-
-class ContextTest(ctl_conventions_test.CtlTest):
-    """Each test has its own contexts."""
-
-    def setUp(self):
-        self.enterContext(mock.patch.dict(os.environ, XDG_CONFIG_HOME=temporary_state_dir()))
-
-    def topics(self, options=''):
-        return self.ctl(f'topic ls --names {options}').stdout.split()
 
 
 class WithoutCluster(ContextTest):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Copies 2 GB with groups while a source broker, a target broker and the copier are killed.
 
 COPY_MEGABYTES sets another size. The two clusters need four times the size on disk.
@@ -9,11 +8,12 @@ import unittest
 import zlib
 
 import confluent_kafka
-import copying
-from copying import Consumer, Copy
-from raw_client import ctl_output
-from server import Folder, Server
-from waiting import attempts
+
+from harness import copying
+from harness.copying import Consumer, Copy
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server
+from harness.waiting import attempts
 
 MEGABYTES = int(os.environ.get('COPY_MEGABYTES', 2000))
 TOPIC, PARTITIONS, RECORD_BYTES = 'orders', 12, 1000

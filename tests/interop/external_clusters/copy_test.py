@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl copy` between two clusters."""
 import contextlib
 import json
@@ -10,14 +9,14 @@ import time
 import unittest
 from unittest import mock
 
-import clients
 import confluent_kafka
-import copying
-from copying import Consumer, Copy, commit, committed, total_end_offset
 from kafka.record.util import calc_crc32c
-from raw_client import RawConnection, ctl_output, encode_string
-from server import CTL, Folder, Server, run_cli
-from waiting import until
+
+from harness import clients, copying
+from harness.copying import Consumer, Copy, commit, committed, total_end_offset
+from harness.raw_client import RawConnection, ctl_output, encode_string
+from harness.server import CTL, Folder, Server, run_cli
+from harness.waiting import until
 
 
 class CopyTest(unittest.TestCase):

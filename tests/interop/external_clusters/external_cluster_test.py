@@ -1,13 +1,12 @@
-#!/usr/bin/env python3
 """Runs `ripariumctl` against Apache Kafka, using only its bootstrap address."""
 import json
 import subprocess
 import types
 import unittest
 
-import apache_kafka
-from client_commands import ClientCommands
-from waiting import until
+from harness import apache_kafka
+from harness.client_commands import ClientCommands
+from harness.waiting import until
 
 
 class ExternalCluster(ClientCommands, unittest.TestCase):

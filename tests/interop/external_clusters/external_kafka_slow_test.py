@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares what ripariumctl reports about real Apache Kafka clusters with Kafka's own tools.
 
 `status` prints the same rows that the window's pages show, and the other commands use the same session.
@@ -14,12 +13,9 @@ import time
 import unittest
 from unittest import mock
 
-import apache_cluster
-import apache_kafka
-import clients
-import ctl_conventions_test
-from server import CTL, Folder, Server, die_with_parent, temporary_state_dir
-from waiting import until
+from harness import apache_cluster, apache_kafka, clients, ctl_case
+from harness.server import CTL, Folder, Server, die_with_parent, temporary_state_dir
+from harness.waiting import until
 
 
 def ids(text):
@@ -176,15 +172,15 @@ class AgreesWithKafka:
                          {1: 'online', 2: 'offline', 3: 'online'})
 
 
-class Kafka4(AgreesWithKafka, ctl_conventions_test.CtlTest):
+class Kafka4(AgreesWithKafka, ctl_case.CtlTest):
     version = apache_kafka.VERSION
 
 
-class Kafka3(AgreesWithKafka, ctl_conventions_test.CtlTest):
+class Kafka3(AgreesWithKafka, ctl_case.CtlTest):
     version = apache_cluster.KRAFT_3
 
 
-class Kafka2WithZooKeeper(AgreesWithKafka, ctl_conventions_test.CtlTest):
+class Kafka2WithZooKeeper(AgreesWithKafka, ctl_case.CtlTest):
     version = apache_cluster.ZOOKEEPER_2
 
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests top, metrics and alarms on an external cluster, which is a Riparium cluster with its Prometheus ports open."""
 import json
 import os
@@ -8,9 +7,9 @@ import subprocess
 import tempfile
 import unittest
 
-from raw_client import ctl_output
-from server import CTL, Server, die_with_parent, serve, ripariumctl
-from waiting import until, until_equal
+from harness.raw_client import ctl_output
+from harness.server import CTL, Server, die_with_parent, ripariumctl, serve
+from harness.waiting import until, until_equal
 
 RATE = 200
 

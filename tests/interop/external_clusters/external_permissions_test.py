@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs every command against Apache Kafka as a principal that may only read one topic. Each works, or says at once what is not permitted.
 
 The window's pages show the rows of `status`, and send the same session commands.
@@ -9,9 +8,9 @@ import re
 import time
 import unittest
 
-import apache_kafka
-from server import Folder, Server, run_cli
-from waiting import until
+from harness import apache_kafka
+from harness.server import Folder, Server, run_cli
+from harness.waiting import until
 
 HOST = '127.201.0.1'
 SETTINGS = {'listeners': f'PLAINTEXT://{HOST}:9092,CONTROLLER://{HOST}:9093,SASL_PLAINTEXT://{HOST}:9096',

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests what clients see when an AZ is cut off: timeouts, as in a real network partition, and never a protocol error.
 
 Existing connections resume when the AZ is healed.
@@ -8,9 +7,8 @@ import subprocess
 import threading
 import unittest
 
-import clients
-import fault_harness
-from server import Folder, Server
+from harness import clients, fault_harness
+from harness.server import Folder, Server
 
 
 def kcat(address, *more):

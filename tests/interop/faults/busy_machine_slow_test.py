@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Real CPU load, a long suspension and a large cluster. The printed figures are those of decisions 0049 and 0050."""
 import contextlib
 import json
@@ -9,11 +8,11 @@ import subprocess
 import time
 import unittest
 
-import fault_harness
-from busy_machine import TLS, cluster, cpu_seconds, disruptions, hold, suspend
-from raw_client import RawConnection
-from control_test import ctl
-from server import Folder, Server, die_with_parent
+from harness import fault_harness
+from harness.busy_machine import TLS, cluster, cpu_seconds, disruptions, hold, suspend
+from harness.control import ctl
+from harness.raw_client import RawConnection
+from harness.server import Folder, Server, die_with_parent
 
 REQUEST_TIMED_OUT = 7
 

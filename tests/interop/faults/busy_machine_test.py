@@ -1,14 +1,13 @@
-#!/usr/bin/env python3
 """A cluster whose process is stopped or starved stays stable, and admin requests survive a controller change."""
 import concurrent.futures
 import unittest
 
-import aws
-from busy_machine import TLS, active_controller, cluster, disruptions, is_overloaded, starved, suspend
-from raw_client import RawConnection
-from control_test import ctl, status
-from server import Folder, Server
-from waiting import until
+from harness import aws
+from harness.busy_machine import TLS, active_controller, cluster, disruptions, is_overloaded, starved, suspend
+from harness.control import ctl, status
+from harness.raw_client import RawConnection
+from harness.server import Folder, Server
+from harness.waiting import until
 
 REQUEST_TIMED_OUT = 7
 TOPIC_ALREADY_EXISTS = 36

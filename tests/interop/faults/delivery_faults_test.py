@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Dropped responses, login rules, bad records, `topic clean` and the load generators' commands."""
 import json
 import socket
@@ -6,11 +5,10 @@ import struct
 import time
 import unittest
 
-import clients
 import confluent_kafka
-import segments
-import server
-from waiting import until, until_equal
+
+from harness import clients, segments, server
+from harness.waiting import until, until_equal
 
 
 class DeliveryFaults(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """One of three disks is full or hangs under an idempotent acks=all producer.
 
 Every partition must accept writes again within seconds, no acknowledged record may be lost, and the broker must rejoin every ISR.
@@ -10,10 +9,10 @@ import pathlib
 import subprocess
 import unittest
 
-import fault_harness
-from control_test import ctl, status
-from server import Folder, Server
-from waiting import until
+from harness import fault_harness
+from harness.control import ctl, status
+from harness.server import Folder, Server
+from harness.waiting import until
 
 TOPIC = 'survivor'
 PARTITIONS = 6

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs an idempotent acks=all producer while nodes are killed, frozen, stopped and cut off. No acknowledged record may be lost,
 duplicated or reordered.
 
@@ -9,9 +8,9 @@ import os
 import random
 import unittest
 
-import fault_harness
-from control_test import status
-from server import Folder, Server
+from harness import fault_harness
+from harness.control import status
+from harness.server import Folder, Server
 
 TOPIC = 'survivor'
 PARTITIONS = 6

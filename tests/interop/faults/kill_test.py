@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Repeats kill -9 under load. Every acknowledged record must survive in order, and no invalid record may appear.
 
 KILL_CYCLES sets the number of kills with replication factor 3. KILL_SEED seeds their timing and is printed.
@@ -8,11 +7,10 @@ import random
 import threading
 import unittest
 
-import clients
 import confluent_kafka
-import segments
-import fault_harness
-from server import Folder, Server
+
+from harness import clients, fault_harness, segments
+from harness.server import Folder, Server
 
 CYCLES = 20
 TOPIC = 'under-load'

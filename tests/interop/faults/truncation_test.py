@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """No reader skips the records that follow a truncation, and each reports what it can no longer read (decision 0148).
 
 After a truncation, more records are produced than were lost. Only the leader epoch then shows the change.
@@ -10,12 +9,12 @@ import signal
 import subprocess
 import unittest
 
-import aws
-from firehose_test import Upstream
-from lambda_test import Handler, values_of
-from msk_replicator_test import replicate
-from server import CTL, Folder, Server, die_with_parent, ripariumctl, run_cli
-from waiting import until, until_equal
+from harness import aws
+from harness.fake_upstream import Upstream
+from harness.lambda_case import Handler, values_of
+from harness.msk_replicator import replicate
+from harness.server import CTL, Folder, Server, die_with_parent, ripariumctl, run_cli
+from harness.waiting import until, until_equal
 
 OLD, NEW = list('abc'), list('UVWXYZ')
 

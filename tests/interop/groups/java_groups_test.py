@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests groups with the Java consumer and Kafka's tools: coordinator failover, kafka-consumer-groups and the __consumer_offsets
 format.
 
@@ -11,11 +10,9 @@ import re
 import subprocess
 import unittest
 
-import apache_kafka
-import clients
-import fault_harness
-from groups_test import PARTITIONS, Group, Member
-from server import die_with_parent, serve
+from harness import apache_kafka, clients, fault_harness
+from harness.consumer_groups import PARTITIONS, Group, Member
+from harness.server import die_with_parent, serve
 
 
 class JavaMember(Member):

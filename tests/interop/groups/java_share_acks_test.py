@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the Java share consumer's explicit acknowledgements (KIP-932, KIP-1222): accept, release, reject and renew. Also tests
 read_committed share groups.
 
@@ -7,12 +6,10 @@ The test is skipped (exit code 77) if Java, Maven or the network is unavailable.
 import subprocess
 import unittest
 
-import apache_kafka
-import clients
-import fault_harness
-from peer import Peer
-from server import serve
-from transactions_test import producer
+from harness import apache_kafka, clients, fault_harness
+from harness.peer import Peer
+from harness.server import serve
+from harness.transactions import producer
 
 
 class JavaShareAcks(unittest.TestCase):

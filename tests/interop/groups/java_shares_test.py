@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests share groups (KIP-932) with the Java share consumer and Kafka's tools: record sharing, coordinator failover, offset
 administration and the stored state's format.
 
@@ -11,11 +10,10 @@ import re
 import subprocess
 import unittest
 
-import apache_kafka
-import fault_harness
-from control_test import ctl
-from groups_test import PARTITIONS, Group, Member
-from server import die_with_parent, serve
+from harness import apache_kafka, fault_harness
+from harness.consumer_groups import PARTITIONS, Group, Member
+from harness.control import ctl
+from harness.server import die_with_parent, serve
 
 
 class ShareMember(Member):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs the test fixtures of resources/guide/testing.md, unchanged, with pytest, JUnit, go test and node --test.
 
 The files for Go and Node.js also have a test that uses the shared cluster of `ripariumctl run -- COMMAND`.
@@ -10,11 +9,9 @@ import shutil
 import subprocess
 import unittest
 
-import apache_kafka
-import guide
-import registries
-from server import BIN, Folder
-from test_libraries import junit_command, pytest_environment
+from harness import apache_kafka, guide, registries
+from harness.server import BIN, Folder
+from harness.test_libraries import junit_command, pytest_environment
 
 BLOCKS = guide.blocks_of(guide.FOLDER / 'testing.md')
 EXAMPLES = {block.kind: block.code for block in BLOCKS if block.kind in guide.EXAMPLE_LANGUAGES}

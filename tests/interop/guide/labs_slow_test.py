@@ -1,14 +1,11 @@
-#!/usr/bin/env python3
 """The labs that need components: each check fails before its solution, and passes after it."""
 import json
 import os
 import subprocess
 import unittest
 
-import aws_emulator
-import kafka_connect
-import streaming_sql
-from server import CTL, Folder, ripariumctl
+from harness import aws_emulator, kafka_connect, streaming_sql
+from harness.server import CTL, Folder, ripariumctl
 
 INSTALLERS = {'aws-emulator': aws_emulator.cache_home, 'connect': kafka_connect.install, 'sql': streaming_sql.install}
 # The measurements that each lab's explanations rely on.

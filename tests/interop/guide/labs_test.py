@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the built-in labs, and `ripariumctl lab` as a student uses it."""
 import concurrent.futures
 import json
@@ -12,8 +11,8 @@ import unittest
 
 import yaml
 
-from server import CTL, ROOT, Folder, ripariumctl, run_cli
-from waiting import TIMEOUT_SECONDS, until, until_equal
+from harness.server import CTL, ROOT, Folder, ripariumctl, run_cli
+from harness.waiting import TIMEOUT_SECONDS, until, until_equal
 
 LABS = {lab['name']: lab for lab in (yaml.safe_load(file.read_bytes()) for file in sorted(ROOT.glob('resources/labs/*.yaml')))}
 KEYS_STEPS = LABS['keys']['steps']

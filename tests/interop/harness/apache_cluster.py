@@ -6,9 +6,9 @@ import contextlib
 import pathlib
 import subprocess
 
-import apache_kafka
-from server import Folder, die_with_parent
-from waiting import attempts
+from harness import apache_kafka
+from harness.server import Folder, die_with_parent
+from harness.waiting import attempts
 
 KRAFT_3 = 'server-3.9.2'
 ZOOKEEPER_2 = 'server-2.8.2'

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Downloads Apache Kafka's jars from Maven Central into build/ and runs its tools. As a script, it prints the jar folder."""
 import atexit
 import contextlib
@@ -10,14 +9,14 @@ import subprocess
 import sys
 from urllib.parse import quote_plus, unquote_plus
 
-from peer import Peer
-from server import Folder, die_with_parent
-from waiting import until
+from harness.peer import Peer
+from harness.server import Folder, die_with_parent
+from harness.waiting import until
 
 VERSION = '4.3.1'
 OLDER = '3.9.2'
 NEWEST_CLIENT = '4.4.0'
-PEERS = pathlib.Path(__file__).resolve().parent / 'peers'
+PEERS = pathlib.Path(__file__).resolve().parents[1] / 'peers'
 FOLDER = PEERS.parents[2] / 'build/apache-kafka'
 JARS = FOLDER / VERSION
 JUNIT = 'junit'

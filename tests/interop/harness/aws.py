@@ -5,9 +5,9 @@ import os
 import sys
 import time
 
-import registries
-from server import USERS_CACHE_HOME, Folder, Server, temporary_state_dir
-from waiting import until
+from harness import registries
+from harness.server import USERS_CACHE_HOME, Folder, Server, temporary_state_dir
+from harness.waiting import until
 
 try:
     WHEELS = registries.toolchain('aws')

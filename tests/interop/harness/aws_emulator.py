@@ -3,8 +3,8 @@ import functools
 import os
 import subprocess
 
-from registries import COMPONENT_CACHE_HOME
-from server import CTL
+from harness.registries import COMPONENT_CACHE_HOME
+from harness.server import CTL
 
 
 @functools.cache

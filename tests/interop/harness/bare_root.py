@@ -3,7 +3,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from server import ROOT
+from harness.server import ROOT
 
 
 def bare_root(suite):

@@ -7,8 +7,8 @@ import signal
 import subprocess
 import threading
 
-from control_test import ctl, status
-from server import Folder, Server
+from harness.control import ctl, status
+from harness.server import Folder, Server
 
 TLS = ('--listeners', 'tls')
 

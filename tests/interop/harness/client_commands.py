@@ -5,9 +5,9 @@ import re
 import signal
 import subprocess
 
-import clients
-from server import CTL, ripariumctl
-from waiting import until, until_equal
+from harness import clients
+from harness.server import CTL, ripariumctl
+from harness.waiting import until, until_equal
 
 
 class ClientCommands:

@@ -9,7 +9,8 @@ import subprocess
 import confluent_kafka
 import confluent_kafka.admin
 import kafka
-from waiting import attempts
+
+from harness.waiting import attempts
 
 CODECS = ('none', 'gzip', 'snappy', 'lz4', 'zstd')
 LARGE = 12 * 1024 * 1024

@@ -3,9 +3,9 @@ import json
 import pathlib
 import unittest
 
-from kafka_connect import ConnectServer
-from server import Folder
-from waiting import attempts
+from harness.kafka_connect import ConnectServer
+from harness.server import Folder
+from harness.waiting import attempts
 
 TIMEOUT_SECONDS = 300
 

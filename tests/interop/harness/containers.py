@@ -6,8 +6,8 @@ import subprocess
 import sys
 import threading
 
-from server import Folder
-from waiting import until
+from harness.server import Folder
+from harness.waiting import until
 
 PRIVATE = pathlib.Path('/run/podman-test')
 # crun does not work with hybrid cgroups, and podman's default limits can be above the hard limits.

@@ -24,15 +24,13 @@ import re
 import subprocess
 import time
 
-import clients
 import confluent_kafka
-import segments
-import support
-import fault_harness
-from peer import TIMEOUT, Unsupported
-from server import CTL, serve
-from transactions_test import read as read_values
-from waiting import retries, until
+
+from harness import clients, fault_harness, segments, support
+from harness.peer import TIMEOUT, Unsupported
+from harness.server import CTL, serve
+from harness.transactions import read as read_values
+from harness.waiting import retries, until
 
 # Methods of admin clients that send no request of their own.
 LOCAL_METHODS = {'close', 'Close', 'constructor', 'disconnect', 'logger', 'on', 'poll', 'set_sasl_credentials', 'metrics', 'clientInstanceId',

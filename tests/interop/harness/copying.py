@@ -7,8 +7,9 @@ import time
 
 import confluent_kafka
 from confluent_kafka import KafkaError, KafkaException, TopicPartition
-from server import CTL, die_with_parent
-from waiting import retries
+
+from harness.server import CTL, die_with_parent
+from harness.waiting import retries
 
 TIMEOUT = 120
 

@@ -15,9 +15,9 @@ import subprocess
 import sys
 import urllib.request
 
-import registries
-from server import Folder, die_with_parent
-from waiting import retries
+from harness import registries
+from harness.server import Folder, die_with_parent
+from harness.waiting import retries
 
 registries.OPTIONAL_WHEELS['database-clients'] = 'PyMySQL==1.1.2 pymongo==4.15.3'
 START_SECONDS = 400

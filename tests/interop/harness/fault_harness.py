@@ -8,11 +8,12 @@ import json
 import threading
 import time
 
-import clients
 import confluent_kafka
 import kafka.admin
-from control_test import ctl, status
-from waiting import retries
+
+from harness import clients
+from harness.control import ctl, status
+from harness.waiting import retries
 
 TIMEOUT = 60
 

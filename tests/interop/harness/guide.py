@@ -15,7 +15,7 @@ Any other block is an error, so a command cannot be added without being tested.
 import collections
 import re
 
-from server import ROOT
+from harness.server import ROOT
 
 FOLDER = ROOT / 'resources/guide'
 PAGES = [ROOT / 'README.md', *sorted(FOLDER.glob('*.md'))]
@@ -38,7 +38,7 @@ def parse(text):
             continue
         kind, _, argument = line[3:].partition(': ')
         if kind not in KINDS or bool(argument) != (kind in ('sh example', 'sh not-run')):
-            raise ValueError(f'line {number}: unknown kind of block "{line}"; see tests/interop/guide.py')
+            raise ValueError(f'line {number}: unknown kind of block "{line}"; see tests/interop/harness/guide.py')
         code = []
         for _, inner in lines:
             if inner == '```':

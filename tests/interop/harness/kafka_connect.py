@@ -5,8 +5,8 @@ import subprocess
 import urllib.error
 import urllib.request
 
-import registries
-from server import CTL, Server
+from harness import registries
+from harness.server import CTL, Server
 
 CACHE_HOME = registries.COMPONENT_CACHE_HOME
 

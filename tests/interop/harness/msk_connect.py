@@ -2,8 +2,8 @@
 import base64
 import json
 
-import aws
-from waiting import until
+from harness import aws
+from harness.waiting import until
 
 IAM_CLUSTER = {'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}}
 FILE_SINK = 'org.apache.kafka.connect.file.FileStreamSinkConnector'

@@ -2,11 +2,11 @@
 import base64
 import json
 
-import aws
-import clients
 import confluent_kafka
-from aws import SUBNETS
-from waiting import until
+
+from harness import aws, clients
+from harness.aws import SUBNETS
+from harness.waiting import until
 
 
 def text_of(blob):

@@ -5,14 +5,13 @@ import os
 import sys
 import unittest
 
-import aws
-import aws_emulator
+from harness import aws, aws_emulator
 import confluent_kafka
 import confluent_kafka.admin
-import registries
-from kafka_connect import ConnectServer
-from server import Folder
-from waiting import until
+from harness import registries
+from harness.kafka_connect import ConnectServer
+from harness.server import Folder
+from harness.waiting import until
 
 registries.OPTIONAL_WHEELS['pyarrow'] = 'pyarrow==27.0.0'
 TIMEOUT = 300

@@ -2,7 +2,7 @@
 import subprocess
 import threading
 
-from server import die_with_parent
+from harness.server import die_with_parent
 
 TIMEOUT = 60
 

@@ -6,10 +6,10 @@ import socket
 import ssl
 import struct
 
-import schema
-from bad_input_test import request
-from server import ripariumctl
-from waiting import attempts, until
+from harness import schema
+from harness.framing import request
+from harness.server import ripariumctl
+from harness.waiting import attempts, until
 
 TIMEOUT = 60
 

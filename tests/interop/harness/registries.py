@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import sys
 
-PEERS = pathlib.Path(__file__).resolve().parent / 'peers'
+PEERS = pathlib.Path(__file__).resolve().parents[1] / 'peers'
 CACHE = PEERS.parents[2] / 'build/registries'
 # XDG_CACHE_HOME for tests that need managed components. Tests that install Connect plugins have their own: see CMakeLists.txt.
 COMPONENT_CACHE_HOME = CACHE.resolve() / os.environ.get('RIPARIUM_TEST_CACHE', 'components')

@@ -13,7 +13,7 @@ MAX_VERSION = 100
 
 def read_schema():
     messages, parents = {}, []
-    for line in (pathlib.Path(__file__).parent.parent / 'data/wire_schema.txt').read_text().splitlines():
+    for line in (pathlib.Path(__file__).resolve().parents[2] / 'data/wire_schema.txt').read_text().splitlines():
         if head := re.match(r'(\w+)(?: key (\d+))? versions \S+(?: flexible (\d+))?', line):
             messages[head[1]] = Message(head[1], int(head[2] or -1), int(head[3] or MAX_VERSION), [])
             parents = [messages[head[1]].fields]

@@ -8,8 +8,8 @@ import json
 import subprocess
 import sys
 
-import registries
-from server import CTL, ROOT
+from harness import registries
+from harness.server import CTL, ROOT
 
 try:
     sys.path.insert(0, str(registries.toolchain('serializers')))

@@ -17,7 +17,7 @@ import tempfile
 import time
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/release/bin'))
 CTL = str(BIN / 'ripariumctl')
 READY_SECONDS = 60

@@ -12,9 +12,9 @@ import signal
 import subprocess
 import urllib.parse
 
-import registries
-from server import CTL, Folder, Server, die_with_parent
-from waiting import until_equal
+from harness import registries
+from harness.server import CTL, Folder, Server, die_with_parent
+from harness.waiting import until_equal
 
 EARLIEST = {'auto.offset.reset': 'earliest'}
 TIMEOUT_SECONDS = 300

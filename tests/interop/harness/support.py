@@ -8,10 +8,10 @@ import os
 import pathlib
 import re
 
-HERE = pathlib.Path(__file__).resolve().parent
-LIST = HERE / 'clients.tsv'
-PAGE = HERE.parents[1] / 'engine/FIDELITY.md'
-BEGIN, END = '<!-- clients: written by tests/interop/support.py -->\n', '<!-- end of clients -->\n'
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+LIST = ROOT / 'tests/interop/clients/clients.tsv'
+PAGE = ROOT / 'engine/FIDELITY.md'
+BEGIN, END = '<!-- clients: written by tests/interop/harness/support.py -->\n', '<!-- end of clients -->\n'
 TITLES = {
     'produce': 'Produce', 'consume': 'Consume', 'gzip': 'gzip', 'snappy': 'snappy', 'lz4': 'LZ4', 'zstd': 'Zstandard',
     'idempotence': 'Idempotent producer', 'transactions': 'Transactions', 'exactly-once': 'Exactly-once processing', 'groups': 'Consumer groups',

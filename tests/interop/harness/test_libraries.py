@@ -2,9 +2,8 @@
 import os
 import subprocess
 
-import apache_kafka
-import registries
-from server import ROOT
+from harness import apache_kafka, registries
+from harness.server import ROOT
 
 SUITES = registries.PEERS / 'test-libraries'
 # What a developer's shell may have. None of it may reach a client under test.

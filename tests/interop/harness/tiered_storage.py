@@ -10,9 +10,9 @@ import glob
 import pathlib
 import random
 
-from clients import Confluent
-from server import Server
-from waiting import until
+from harness.clients import Confluent
+from harness.server import Server
+from harness.waiting import until
 
 SEGMENT_BYTES = 1024 * 1024  # Kafka's minimum.
 

@@ -1,5 +1,5 @@
 """A VPC in the component aws-emulator, for tests of security groups."""
-import aws
+from harness import aws
 
 
 def permission(port, *sources, **more):

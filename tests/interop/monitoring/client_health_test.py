@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks the health of real clients, and that planned work raises no warning."""
 import concurrent.futures
 import json
@@ -9,10 +8,10 @@ import unittest
 
 import confluent_kafka
 
-import fault_harness
-from control_test import status
-from server import CTL, Folder, Server
-from waiting import until, until_equal
+from harness import fault_harness
+from harness.control import status
+from harness.server import CTL, Folder, Server
+from harness.waiting import until, until_equal
 
 
 class Writer(threading.Thread):

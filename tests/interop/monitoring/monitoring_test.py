@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests metrics, alarms, logs, the client list, request capture and fault rules against what real clients measure."""
 import gzip
 import http.server
@@ -15,11 +14,12 @@ import unittest
 
 import confluent_kafka
 import kafka
-from raw_client import TIMEOUT, RawConnection, ctl_output, encode_string
-from control_test import ctl
 from kafka.record.default_records import DefaultRecordBatchBuilder
-from server import CTL, Folder, Server, serve
-from waiting import until
+
+from harness.control import ctl
+from harness.raw_client import TIMEOUT, RawConnection, ctl_output, encode_string
+from harness.server import CTL, Folder, Server, serve
+from harness.waiting import until
 
 
 def json_lines(folder, *args):

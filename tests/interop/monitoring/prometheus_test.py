@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Debian's Prometheus scrapes a cluster with the exported scrape config and evaluates every query of the exported Grafana
 dashboard.
 """
@@ -10,24 +9,11 @@ import subprocess
 import sys
 import unittest
 import urllib.parse
-import urllib.request
 
-from raw_client import ctl_output
-from server import BIN, Folder, die_with_parent, serve
-from waiting import until
-
-HOME = BIN.parent / 'interop/prometheus'
-WEB = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-
-
-def unpacked():
-    """Unpacks the package and returns whether that succeeded. Installing it would start a server that listens on the network."""
-    HOME.mkdir(parents=True, exist_ok=True)
-    script = ('(apt-get download prometheus || (apt-get update && apt-get download prometheus)) && '
-              '(apt-get download promtool; for f in *.deb; do dpkg -x $f .; done)')
-    if not (HOME / 'usr/bin/promtool').exists():
-        subprocess.run(script, shell=True, cwd=HOME, check=False)
-    return (HOME / 'usr/bin/promtool').exists()
+from harness.prometheus import HOME, WEB, unpacked
+from harness.raw_client import ctl_output
+from harness.server import Folder, die_with_parent, serve
+from harness.waiting import until
 
 
 class Prometheus(unittest.TestCase):

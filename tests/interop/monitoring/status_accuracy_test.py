@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks during each fault that `ripariumctl status` matches what a real client observes: which brokers respond, which brokers
 lead, and which partitions acknowledge a record with acks=all.
 """
@@ -8,12 +7,12 @@ import socket
 import struct
 import unittest
 
-import clients
 import confluent_kafka
-import fault_harness
-from control_test import ctl
-from server import Folder, Server
-from waiting import retries, until
+
+from harness import clients, fault_harness
+from harness.control import ctl
+from harness.server import Folder, Server
+from harness.waiting import retries, until
 
 WRITABLE_STATES = ('healthy', 'under_replicated', 'at_min_isr')
 UNRESPONSIVE_STATES = ('killed', 'stopped', 'frozen', 'power_lost', 'cut_off', 'offline')

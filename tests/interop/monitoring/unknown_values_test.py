@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """During an outage, ripariumctl reports the true value, says that it is unknown, or refuses (decision 0147)."""
 import json
 import pathlib
@@ -8,8 +7,9 @@ import unittest
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
-from server import CTL, Folder, Server, run_cli
-from waiting import until
+
+from harness.server import CTL, Folder, Server, run_cli
+from harness.waiting import until
 
 COMMITS = {'beyond': {'orders': 500}, 'partial': {'orders': 1, 'offline': 0}, 'uncertain': {'orders': 3, 'offline': 0}}
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """`run --aws`, `serve --aws` and the iam section of cluster files, with real IAM clients."""
 import concurrent.futures
 import configparser
@@ -10,15 +9,15 @@ import sys
 import unittest
 from unittest import mock
 
-import aws
+from harness import aws
 import boto3
-import registries
+from harness import registries
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from botocore.exceptions import ClientError
-from raw_client import first_connection
-from server import CTL, Folder, Server, ripariumctl, run_cli
-from test_libraries import REAL_AWS, SUITES
-from waiting import until
+from harness.raw_client import first_connection
+from harness.server import CTL, Folder, Server, ripariumctl, run_cli
+from harness.test_libraries import REAL_AWS, SUITES
+from harness.waiting import until
 
 ONLY_ORDERS, ONLY_PAYMENTS = ['written', 'TOPIC_AUTHORIZATION_FAILED'], ['TOPIC_AUTHORIZATION_FAILED', 'written']
 SDK_APPLICATION = '''

@@ -1,15 +1,15 @@
-#!/usr/bin/env python3
 """Fills volumes of 1 GiB, the smallest size, and recovers in every supported way."""
 import datetime
 import json
 import subprocess
 import unittest
 
-import aws
 import confluent_kafka
-from raw_client import RawConnection, ctl_output
-from server import CTL, Folder
-from tiered_storage import until
+
+from harness import aws
+from harness.raw_client import RawConnection, ctl_output
+from harness.server import CTL, Folder
+from harness.tiered_storage import until
 
 VALUE = bytes(900_000)
 KAFKA_STORAGE_ERROR = 56

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the AWS endpoint with bad input and across crashes: errors match those of AWS, and no change is left half done."""
 import datetime
 import http.client
@@ -14,12 +13,13 @@ import subprocess
 import unittest
 from unittest import mock
 
-import aws
 import confluent_kafka
-from aws import Account, provisioned, expect_error
-from raw_client import RawConnection, ctl_output
-from server import CTL, Folder, Server
-from waiting import until
+
+from harness import aws
+from harness.aws import Account, expect_error, provisioned
+from harness.raw_client import RawConnection, ctl_output
+from harness.server import CTL, Folder, Server
+from harness.waiting import until
 
 
 class BadInput(unittest.TestCase):

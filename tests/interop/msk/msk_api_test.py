@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests every MSK operation, and a tutorial script, with the current boto3."""
 import os
 import pathlib
@@ -7,9 +6,10 @@ import sys
 import unittest
 import urllib.request
 
-import aws
-from msk_contract import MskContract
-from registries import PEERS
+from harness import aws
+from harness.msk_contract import MskContract
+from harness.registries import PEERS
+from harness.server import ROOT
 
 
 class Boto3(MskContract, unittest.TestCase):
@@ -18,7 +18,7 @@ class Boto3(MskContract, unittest.TestCase):
 
 class ServiceModels(unittest.TestCase):
     def test_the_checked_in_models_match_botocore(self):
-        generator = pathlib.Path(__file__).resolve().parents[2] / 'engine/aws/gateway/models/generate.py'
+        generator = ROOT / 'engine/aws/gateway/models/generate.py'
         done = subprocess.run([sys.executable, '-B', generator, '--check'], env={**os.environ, 'PYTHONPATH': str(aws.WHEELS)},
                               capture_output=True, text=True, timeout=120, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that real linters accept the exports, and that the exported scripts create the same cluster in another account."""
 import base64
 import json
@@ -8,11 +7,10 @@ import subprocess
 import sys
 import unittest
 
-import aws
-import registries
-from raw_client import ctl_output
-from server import Folder
-from waiting import until
+from harness import aws, registries
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.waiting import until
 
 SPECIAL_CHARACTERS = "it's \"$(odd)\" ${x} `y`"
 

@@ -1,15 +1,15 @@
-#!/usr/bin/env python3
 """Tests the quotas of Serverless and Express clusters. Count limits always apply, and rate limits apply when enforcement is on."""
 import os
 import time
 import unittest
 
-import aws
 import confluent_kafka
+
+from harness import aws
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from confluent_kafka.admin import AdminClient, ConfigResource, NewPartitions, NewTopic
-from msk_iam_test import WithIam
-from waiting import until
+from harness.msk_iam import WithIam
+from harness.waiting import until
 
 INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED = 42, 89
 

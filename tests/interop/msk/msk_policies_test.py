@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 """Tests IAM policies for each action, resource and effect against every version of every API that a broker advertises."""
 import unittest
 
-import aws
-import schema
-from msk_iam_test import WithIam
-from waiting import until
+from harness import aws, schema
+from harness.msk_iam import WithIam
+from harness.waiting import until
 
 NOT_AUTHORIZED = {29, 30, 31, 53}
 # Every request is about the topic, the group and the transactional id "t".

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the AWS services that MSK scripts also call (KMS, Secrets Manager, Private CA, CloudWatch, Auto Scaling, EC2) on one
 cluster.
 """
@@ -8,12 +7,13 @@ import pathlib
 import subprocess
 import unittest
 
-import aws
 import confluent_kafka
-from aws import expect_error
-from raw_client import ctl_output
-from server import CTL
-from waiting import until
+
+from harness import aws
+from harness.aws import expect_error
+from harness.raw_client import ctl_output
+from harness.server import CTL
+from harness.waiting import until
 
 
 class RelatedServices(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests MSK Replicator. A consumer that fails over to the target must resume at its position, even after the account was killed."""
 import base64
 import contextlib
@@ -8,14 +7,15 @@ import threading
 import time
 import unittest
 
-import aws
-import clients
 import confluent_kafka
-from aws import Account
-from raw_client import ctl_output
 from confluent_kafka import TopicPartition
-from server import Folder
-from waiting import until
+
+from harness import aws, clients
+from harness.aws import Account
+from harness.msk_replicator import replicate
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.waiting import until
 
 
 def with_retries(action):
@@ -31,15 +31,6 @@ def close_or_abandon(consumer):
     closing = threading.Thread(target=consumer.close, daemon=True)
     closing.start()
     closing.join(10)
-
-
-def replicate(account, name, source, target, role='any', keys=None, **topics):
-    return account.client('kafka', keys).create_replicator(
-        ReplicatorName=name, ServiceExecutionRoleArn=f'arn:aws:iam::000000000000:role/{role}',
-        KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': item}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for item in (source, target)],
-        ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
-                              'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}, **topics},
-                              'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])['ReplicatorArn']
 
 
 class Replicator(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests every MSK operation through the other SDKs and the AWS CLI, and IAM through the two Go signers."""
 import base64
 import json
@@ -7,12 +6,9 @@ import sys
 import unittest
 from urllib.parse import quote_plus, unquote_plus
 
-import apache_kafka
-import aws
-import msk_iam_test
-import registries
-from msk_contract import MskContract
-from peer import Unsupported, Peer
+from harness import apache_kafka, aws, msk_iam, registries
+from harness.msk_contract import MskContract
+from harness.peer import Peer, Unsupported
 
 
 class PeerSdk(MskContract):
@@ -52,7 +48,7 @@ class Cli(MskContract, unittest.TestCase):
         return json.loads(done.stdout or '{}')
 
 
-class GoSigners(msk_iam_test.WithIam, unittest.TestCase):
+class GoSigners(msk_iam.WithIam, unittest.TestCase):
     def test_the_aws_and_franz_go_signers(self):
         program = registries.go_program('go-aws')
         for signer in 'signer', 'franz-go':

@@ -4,13 +4,12 @@ import struct
 import subprocess
 import unittest
 
-import aws
-import schema
-from raw_client import RawConnection, ctl_output, first_address
-from server import CTL, Folder
+from harness import aws, schema
+from harness.raw_client import RawConnection, ctl_output, first_address
+from harness.server import CTL, Folder
 
 import confluent_kafka.admin  # After aws, which selects the current client.
-from waiting import until
+from harness.waiting import until
 
 PRODUCE, FETCH, DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH = 0, 1, 55, 68, 78
 DIFFERENCE = 'message.timestamp.difference.max.ms'

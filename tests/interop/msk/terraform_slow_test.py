@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Applies the configurations in terraform/ and Riparium's own export with OpenTofu and the real AWS provider.
 
 Each must plan without changes afterwards, and be destroyed. The provider gets only the environment that the guide gives.
@@ -12,13 +11,10 @@ import subprocess
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
-import kafka_connect
-import registries
-from raw_client import ctl_output
-from server import Folder
-from waiting import until
+from harness import aws, aws_emulator, kafka_connect, registries
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.waiting import until
 
 try:
     TOOLS = registries.opentofu()

@@ -1,5 +1,5 @@
 'use strict'
-// Shared code of the Node.js peers for ../contract.py, which read one command per line and print one response per line.
+// Shared code of the Node.js peers for ../harness/contract.py, which read one command per line and print one response per line.
 const { EventEmitter, once } = require('node:events')
 const { createInterface } = require('node:readline')
 const { inspect } = require('node:util')
@@ -27,7 +27,7 @@ function records (first, count) {
     .map(number => ({ key: `k${number}`, value: number, headers: { by: 'contract' } }))
 }
 
-// The admin verbs of ../contract.py. `steps(name)` gives rows of [method, expected pattern, ...arguments].
+// The admin verbs of ../harness/contract.py. `steps(name)` gives rows of [method, expected pattern, ...arguments].
 function adminVerbs (admin, methods, steps) {
   return {
     admin_methods: () => methods,

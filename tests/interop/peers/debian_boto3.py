@@ -1,4 +1,4 @@
-"""A peer for ../msk_sdks_test.py that uses Debian's boto3, which is too old to read AWS_ENDPOINT_URL itself."""
+"""A peer for ../msk/msk_sdks_test.py that uses Debian's boto3, which is too old to read AWS_ENDPOINT_URL itself."""
 import base64
 import json
 import os

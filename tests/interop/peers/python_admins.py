@@ -1,4 +1,4 @@
-"""The admin steps (see ../contract.py) of the current confluent-kafka and kafka-python: (method, expected pattern, arguments...)."""
+"""The admin steps (see ../harness/contract.py) of the current confluent-kafka and kafka-python: (method, expected pattern, arguments...)."""
 import concurrent.futures
 import enum
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A peer for ../contract.py that uses kcat or a Python client. Usage: pythons.py NAME ADDRESSES.
+"""A peer for ../harness/contract.py that uses kcat or a Python client. Usage: pythons.py NAME ADDRESSES.
 
 Names that end in -current need the environment from registries.python_environment(). The others use Debian's packages.
 """
@@ -12,13 +12,13 @@ import sys
 import threading
 import types
 
-import clients
+from harness import clients
 import confluent_kafka
 import kafka
 import kafka.admin
 import python_admins
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
-from peer import TIMEOUT, Unsupported
+from harness.peer import TIMEOUT, Unsupported
 
 
 def format_record(key, value, headers):

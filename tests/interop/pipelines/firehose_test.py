@@ -1,71 +1,28 @@
-#!/usr/bin/env python3
 """Tests Firehose through boto3, with a fake upstream that has only S3's PutObject and Lambda's Invoke."""
 import base64
 import gzip
-import http.server
 import io
 import json
 import os
 import pathlib
 import struct
-import threading
 import unittest
-import urllib.parse
 import zipfile
 
-import aws
 import confluent_kafka
 import kafka.record.util
+
+from harness import aws
 import snappy
-from aws import Account, expect_error, policy
-from raw_client import ctl_output
-from server import Folder, run_cli
-from waiting import until
+from harness.aws import Account, expect_error, policy
+from harness.fake_upstream import Upstream
+from harness.raw_client import ctl_output
+from harness.server import Folder, run_cli
+from harness.waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
 snappy.snappy._crc32c = kafka.record.util.calc_crc32c  # Debian 12's own fails with Python 3.10 and later.
 NEWLINE = {'Type': 'AppendDelimiterToRecord'}
-
-
-class Upstream(http.server.ThreadingHTTPServer):
-    """`buckets` has a dict of objects for each bucket. `functions` has a callable for each name."""
-
-    class Handler(http.server.BaseHTTPRequestHandler):
-        protocol_version = 'HTTP/1.1'
-
-        def respond(self, status, body=b'', headers=()):
-            self.send_response(status)
-            for header in ('Content-Length', len(body)), *headers:
-                self.send_header(*header)
-            self.end_headers()
-            self.wfile.write(body)
-
-        def do_PUT(self):
-            body = self.rfile.read(int(self.headers['Content-Length']))
-            _, bucket, key = urllib.parse.unquote(self.path).split('/', 2)
-            if bucket == 'unreachable' and bucket not in self.server.buckets:
-                self.close_connection = True
-            elif bucket not in self.server.buckets:
-                self.respond(404, b'<Error><Code>NoSuchBucket</Code><Message>No bucket.</Message></Error>')
-            else:
-                self.server.buckets[bucket][key] = body
-                self.respond(200)
-
-        def do_POST(self):
-            event = json.loads(self.rfile.read(int(self.headers['Content-Length'])))
-            function = self.server.functions[urllib.parse.unquote(self.path).split('/')[3].split(':')[-1]]
-            try:
-                self.respond(200, json.dumps(function(event)).encode())
-            except ZeroDivisionError:
-                self.respond(200, b'{"errorMessage": "division by zero"}', [('X-Amz-Function-Error', 'Unhandled')])
-
-        def log_message(self, *_):
-            pass
-
-    def __init__(self):
-        super().__init__(('127.0.0.1', 0), self.Handler)
-        self.buckets, self.functions, self.url = {}, {}, f'http://127.0.0.1:{self.server_port}'
-        threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
 def processors(*items):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Lambda event source mappings with Glue Schema Registry and with Confluent-compatible registries."""
 import base64
 import http.server
@@ -9,28 +8,19 @@ import urllib.request
 import uuid
 import zlib
 
-import aws
 import confluent_kafka
-from lambda_test import PROVISIONED, TRUST, MappingTest, create_cluster, records_of
-from raw_client import TIMEOUT
-from server import Folder, Server
+
+from harness import aws
+from harness.lambda_case import PROVISIONED, TRUST, MappingTest, create_cluster, records_of
+from harness.lambda_schemas import config, received
+from harness.raw_client import TIMEOUT
+from harness.server import Folder, Server
 
 DEFINITIONS = {'AVRO': '{"type": "record", "name": "Order", "fields": [{"name": "total", "type": "int"}]}',
                'PROTOBUF': 'syntax = "proto3"; message Order { int32 total = 1; }',
                'JSON': '{"type": "object", "required": ["total"]}'}
 SEVEN = {'AVRO': b'\x0e', 'PROTOBUF': b'\x00\x08\x07', 'JSON': b'{"total":7}'}
 ONLY_SEVEN = {'Filters': [{'Pattern': '{"value": {"total": [7]}}'}]}
-
-
-def config(uri, record_format='JSON', attributes=('VALUE',), **more):
-    return {'SchemaRegistryURI': uri, 'EventRecordFormat': record_format, 'SchemaValidationConfigs': [{'Attribute': it} for it in attributes], **more}
-
-
-def received(handler, count):
-    records = []
-    while len(records) < count:
-        records += records_of(handler.next_event())
-    return records
 
 
 class Schemas(MappingTest):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Event source mappings with the real AWS emulator: its functions, and its queues, topics and buckets as destinations."""
 import io
 import json
@@ -6,11 +5,9 @@ import os
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
-import lambda_test
-from lambda_test import PROVISIONED, TRUST, values_of
-from waiting import until
+from harness import aws, aws_emulator, lambda_case
+from harness.lambda_case import PROVISIONED, TRUST, values_of
+from harness.waiting import until
 
 CODE = '''import base64, threading
 def handler(event, context):
@@ -25,13 +22,13 @@ def handler(event, context):
 '''
 
 
-class Emulator(lambda_test.MappingTest):
+class Emulator(lambda_case.MappingTest):
     @classmethod
     def setUpClass(cls):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         aws.serve(cls)
         cls.account.session.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
-        cls.arn = lambda_test.create_cluster(cls.account, 'shop', **aws.PLAIN)
+        cls.arn = lambda_case.create_cluster(cls.account, 'shop', **aws.PLAIN)
         cls.brokers, cls.iam, cls.sqs = cls.account.brokers(cls.arn), cls.account.client('iam'), cls.account.client('sqs')
 
     def setUp(self):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs MSK to Lambda and MSK to Firehose to S3 with the real AWS emulator. boto3 alone creates everything."""
 import gzip
 import io
@@ -9,14 +8,13 @@ import signal
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
 import confluent_kafka
-import registries
-from aws import Account, policy
-from raw_client import ctl_output
-from server import Folder
-from waiting import until
+
+from harness import aws, aws_emulator, registries
+from harness.aws import Account, policy
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.waiting import until
 
 RECORDS, PARTITIONS, TIMEOUT = 100_000, 6, 600
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Functions, mappings, Firehose streams and replicators have the CA trust and the security groups that they have on AWS."""
 import io
 import json
@@ -9,13 +8,11 @@ import sys
 import unittest
 import zipfile
 
-import aws
-import aws_emulator
-import registries
-from raw_client import ctl_output
-from server import Folder, Server, ripariumctl
-from vpc import Vpc, permission
-from waiting import until
+from harness import aws, aws_emulator, registries
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server, ripariumctl
+from harness.vpc import Vpc, permission
+from harness.waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/'
 IAM_AND_TLS = {'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}, 'Unauthenticated': {'Enabled': True}}}

@@ -1,16 +1,15 @@
-#!/usr/bin/env python3
 """Tests admin operations with real clients: topics, partitions, configs and offsets by timestamp."""
 import pathlib
 import unittest
 
-import clients
 import confluent_kafka
 import kafka
 import kafka.admin
-import server
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
 from kafka.admin import ConfigResource as PythonResource, ConfigResourceType
-from waiting import until_equal
+
+from harness import clients, server
+from harness.waiting import until_equal
 
 NOON = 1_700_000_000_000
 

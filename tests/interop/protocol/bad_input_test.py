@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests malformed and abandoned connections: each gets a response or is closed, and other clients are unaffected."""
 import contextlib
 import random
@@ -7,20 +6,12 @@ import socket
 import struct
 import unittest
 
-import clients
-import server
+from harness import clients, server
+from harness.framing import frame, request
 
 RECORDS = [(b'k%d' % number, b'v' * 100, []) for number in range(1000)]
 API_VERSIONS, METADATA, PRODUCE = 18, 3, 0
 UNSUPPORTED_VERSION = 35
-
-
-def frame(body, size=None):
-    return struct.pack('>i', len(body) if size is None else size) + body
-
-
-def request(key, version, correlation, body=b'', client=b'test'):
-    return frame(struct.pack('>hhih', key, version, correlation, len(client)) + client + body)
 
 
 class BadInput(unittest.TestCase):

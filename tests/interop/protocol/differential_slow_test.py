@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Seeded random sequences of requests go to Riparium and to Apache Kafka, and the responses must be equal.
 
 A difference is either fixed, or described in engine/FIDELITY.md and matched in differential/known.py.
@@ -9,10 +8,10 @@ import os
 import random
 import unittest
 
-import apache_kafka
-import server
-from differential import known, scenarios
-from differential.comparison import Broker, Comparison, Difference, values_of
+from harness import apache_kafka, server
+from harness.coordinators import await_coordinators
+from harness.differential import known, scenarios
+from harness.differential.comparison import Comparison, Difference
 
 FIRST_SEED = int(os.environ.get('RIPARIUM_SEED', 1))
 SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get('RIPARIUM_SEQUENCES', 20)))
@@ -24,13 +23,6 @@ SETTINGS = {
     'share.coordinator.state.topic.num.partitions': 3, 'offsets.topic.num.partitions': 3, 'transaction.state.log.num.partitions': 3}
 KAFKA_ONLY = {'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer', 'group.coordinator.append.linger.ms': 0,
               'group.consumer.assignor.offload.enable': 'false', 'group.share.assignor.offload.enable': 'false'}
-
-
-def await_coordinators(address):
-    broker = Broker(address)
-    for key_type, key in enumerate(['group', 'transaction', 'group:AAAAAAAAAAAAAAAAAAAAAQ:0']):
-        broker.poll('FindCoordinator', 6, {'key_type': key_type, 'coordinator_keys': [key]}, lambda response: values_of(response, 'error_code') == [0])
-    broker.connection.close()
 
 
 def run(addresses, scenario, seed):

@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """A Kafka config that has no effect is reported, however it is set."""
 import subprocess
 import unittest
 
-from server import CTL, Server
-from waiting import until
+from harness.server import CTL, Server
+from harness.waiting import until
 
 
 class IneffectiveConfigs(unittest.TestCase):

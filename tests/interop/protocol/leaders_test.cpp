@@ -1,7 +1,7 @@
 // Moves replicas and leaders on a running cluster, as kafka-reassign-partitions and kafka-leader-election do,
 // and checks that no record is lost.
 #include "base/base64.h"
-#include "interop/server_process.h"
+#include "interop/protocol/server_process.h"
 #include "kafka/wire/registry.h"
 #include "support/test_program.h"
 #include "support/wire_json.h"

@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """Checks that a client over its quota gets a throttle time and has its connection muted, and that other clients are unaffected."""
 import subprocess
 import time
 import unittest
 
-import clients
 import confluent_kafka
-import server
+
+from harness import clients, server
 
 
 class Quotas(unittest.TestCase):

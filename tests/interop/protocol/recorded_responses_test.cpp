@@ -1,7 +1,7 @@
 // Replays the edge-case requests of tests/data/answers.tsv.gz against a running cluster. Each response must
 // equal that of Apache Kafka 4.3.1, except for the differences listed here and in engine/FIDELITY.md.
 #include "base/base64.h"
-#include "interop/server_process.h"
+#include "interop/protocol/server_process.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/registry.h"
 #include "support/test_program.h"

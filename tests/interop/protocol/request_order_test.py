@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 """A pipelined request sees the effects of the earlier requests on its connection (decision 0120)."""
 import unittest
 
-import clients
-import server
-from differential.comparison import Broker, values_of
-from differential.scenarios import pipelined_requests
+from harness import clients, server
+from harness.differential.comparison import Broker, values_of
+from harness.differential.scenarios import pipelined_requests
 
 
 class RequestOrder(unittest.TestCase):

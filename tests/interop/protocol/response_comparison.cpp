@@ -1,6 +1,6 @@
 // Compares a response with Apache Kafka's, and builds the record batches that the recorded requests describe.
 #include "base/crc32c.h"
-#include "interop/server_process.h"
+#include "interop/protocol/server_process.h"
 #include "kafka/records/builder.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "interop/server_process.h"
+#include "interop/protocol/server_process.h"
 
 #include "base/assert.h"
 #include "kafka/wire/codec.h"

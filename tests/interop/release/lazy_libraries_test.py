@@ -5,8 +5,8 @@ import subprocess
 import unittest
 from unittest import mock
 
-import aws
-from server import BIN, CTL, Folder, Server, run_cli
+from harness import aws
+from harness.server import BIN, CTL, Folder, Server, run_cli
 
 LIBRARIES = [pathlib.Path(line).name for line in (BIN.parent / 'optional-libraries.txt').read_text().splitlines()]
 

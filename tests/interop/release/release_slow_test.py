@@ -12,9 +12,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from bare_root import bare_root, sandbox
-from server import BIN, ROOT
-from waiting import until
+from harness.bare_root import bare_root, sandbox
+from harness.server import BIN, ROOT
+from harness.waiting import until
 
 TEMPORARY = tempfile.TemporaryDirectory()
 WORK = Path(TEMPORARY.name)

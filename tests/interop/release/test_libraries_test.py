@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The pytest plug-in and the JUnit extension run the suites in peers/test-libraries, and leave nothing behind."""
 import contextlib
 import pathlib
@@ -7,10 +6,10 @@ import subprocess
 import sys
 import unittest
 
-import apache_kafka
-from server import CTL, Folder
-from test_libraries import REAL_AWS, SUITES, junit_command, pytest_environment
-from waiting import until
+from harness import apache_kafka
+from harness.server import CTL, Folder
+from harness.test_libraries import REAL_AWS, SUITES, junit_command, pytest_environment
+from harness.waiting import until
 
 
 def processes_with(variable):

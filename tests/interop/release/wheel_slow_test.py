@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The wheel works in a fresh virtual environment with the current pytest, and its types pass mypy."""
 import os
 import pathlib
@@ -6,7 +5,7 @@ import subprocess
 import sys
 import unittest
 
-from server import BIN, ROOT, Folder
+from harness.server import BIN, ROOT, Folder
 
 SUITE = '''
 def test_cluster(kafka_cluster):

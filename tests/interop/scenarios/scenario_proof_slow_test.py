@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The built-in scenarios find the planted bug of six applications, and pass correct ones, all with Kafka's timings.
 
 SCENARIO_RUNS sets how often each fixed application runs. Each faulty one runs a quarter as often.
@@ -10,9 +9,8 @@ import subprocess
 import sys
 import unittest
 
-import apache_kafka
-import registries
-from server import CTL, ROOT, Folder
+from harness import apache_kafka, registries
+from harness.server import CTL, ROOT, Folder
 
 EXAMPLES, PEERS = ROOT / 'resources/examples/scenarios', registries.PEERS / 'scenarios'
 RUNS = int(os.environ.get('SCENARIO_RUNS', 20))

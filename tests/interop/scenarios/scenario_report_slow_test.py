@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Opens the report of a failed scenario in headless Chromium. RIPARIUM_SHOTS=DIR saves pictures of it."""
 import base64
 import json
@@ -8,9 +7,9 @@ import subprocess
 import sys
 import unittest
 
-import registries
-from server import ROOT, Folder, die_with_parent, run_cli
-from waiting import until
+from harness import registries
+from harness.server import ROOT, Folder, die_with_parent, run_cli
+from harness.waiting import until
 
 HOSTILE = "</pre></text></svg><script>hacked=1</script><img src=//127.0.0.1:8/a onerror='hacked=1'>&lt;"
 # Returns the text of each matching element that has a size, lies within the page, and is not covered.

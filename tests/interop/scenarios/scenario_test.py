@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """`ripariumctl scenario`: each check fails for its own misbehaviour, and bad files and applications do no harm.
 
 scenario_proof_slow_test.py runs the built-in scenarios with Kafka's timings.
@@ -13,8 +12,8 @@ import sys
 import unittest
 from xml.etree import ElementTree
 
-from server import CTL, ROOT, Folder, Server, die_with_parent, ripariumctl, run_cli
-from waiting import until, until_equal
+from harness.server import CTL, ROOT, Folder, Server, die_with_parent, ripariumctl, run_cli
+from harness.waiting import until, until_equal
 
 APP = [sys.executable, ROOT / 'tests/interop/peers/scenario_app.py']
 TOPICS = ['--input-topic', 'orders', '--output-topic', 'invoices']

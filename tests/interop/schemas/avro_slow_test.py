@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares engine/serde/avro with Apache Avro's Java library on generated schemas and records. RIPARIUM_SEED chooses other ones."""
 import collections
 import decimal
@@ -7,8 +6,8 @@ import os
 import subprocess
 import unittest
 
-import apache_kafka
-from avro_schemas import Generator
+from harness import apache_kafka
+from harness.avro_schemas import Generator
 
 SEED = int(os.environ.get('RIPARIUM_SEED', '1'))
 JARS = apache_kafka.FOLDER / 'avro'

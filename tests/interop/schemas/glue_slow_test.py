@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """AWS's Java serializer registers and evolves schemas in Glue. Its deserializer and a Lambda mapping read the records."""
 import base64
 import json
@@ -6,10 +5,9 @@ import re
 import subprocess
 import unittest
 
-import apache_kafka
-import aws
-from lambda_schemas_test import config, received
-from lambda_test import MappingTest, create_cluster
+from harness import apache_kafka, aws
+from harness.lambda_case import MappingTest, create_cluster
+from harness.lambda_schemas import config, received
 
 GLUE = 'glue'
 # The serializer needs Lombok to throw its errors, but does not bring it along.

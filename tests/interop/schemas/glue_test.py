@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """AWS Glue Schema Registry with boto3."""
 import json
 import unittest
 
-import aws
-from server import Folder
+from harness import aws
+from harness.server import Folder
 
 ARN = 'arn:aws:glue:us-east-1:000000000000:'
 LATEST = {'LatestVersion': True}

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares engine/serde/protobuf with the current protoc and Python library, on generated schemas and records.
 
 RIPARIUM_SEED repeats a run, and PROTOBUF_SCHEMAS sets its length.
@@ -14,9 +13,9 @@ import sys
 import tempfile
 import unittest
 
-import registries
-from protobuf_schemas import COMMON, SYNTAXES, Generator
-from server import BIN
+from harness import registries
+from harness.protobuf_schemas import COMMON, SYNTAXES, Generator
+from harness.server import BIN
 
 try:
     LIBRARY = registries.toolchain('protoc')

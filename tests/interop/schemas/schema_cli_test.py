@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl schema`, the registries of contexts, and schemas in copies and cluster files."""
 import base64
 import http.server
@@ -11,8 +10,8 @@ import threading
 import unittest
 import unittest.mock
 
-import aws
-from server import CTL, Folder, Server, run_cli
+from harness import aws
+from harness.server import CTL, Folder, Server, run_cli
 
 CURRENCY = json.dumps({'type': 'enum', 'name': 'Currency', 'symbols': ['EUR']})
 

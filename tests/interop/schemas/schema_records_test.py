@@ -1,14 +1,13 @@
-#!/usr/bin/env python3
 """Filters, copies, samples and load generation with ripariumctl, on records of confluent-kafka's serializers."""
 import json
 import pathlib
 import subprocess
 import unittest
 
-import serializers
-from serializers import ORDER, TYPES
-from server import CTL, Folder, serve, run_cli
-from waiting import until
+from harness import serializers
+from harness.serializers import ORDER, TYPES
+from harness.server import CTL, Folder, run_cli, serve
+from harness.waiting import until
 
 
 def order_options(kind):

@@ -1,6 +1,4 @@
-#!/usr/bin/env python3
 """Tests the schema registry of a running cluster: durability, faults, its topic and security."""
-import base64
 import concurrent.futures
 import http.client
 import itertools
@@ -11,30 +9,10 @@ import ssl
 import subprocess
 import threading
 import unittest
-import urllib.parse
 
-from server import CTL, Folder, Server, run_cli
-from waiting import until
-
-
-class Registry:
-    """One connection to a registry."""
-
-    def __init__(self, server, tls=None, login=None):
-        address = urllib.parse.urlsplit(server.ready['schema_registry']).netloc
-        self.connection = http.client.HTTPSConnection(address, timeout=60, context=tls) if tls else http.client.HTTPConnection(address, timeout=60)
-        self.headers = {'Authorization': 'Basic ' + base64.b64encode(login.encode()).decode()} if login else {}
-
-    def __del__(self):
-        self.connection.close()
-
-    def send(self, method, path, body=None, **headers):
-        self.connection.request(method, path, body and json.dumps(body), {**self.headers, **headers})
-        return json.loads(self.connection.getresponse().read())
-
-    def register(self, name, subject=None, doc=''):
-        schema = json.dumps({'type': 'record', 'name': name, 'doc': doc, 'fields': []})
-        return self.send('POST', f'/subjects/{subject or name}/versions', {'schema': schema})
+from harness.registry_client import Registry
+from harness.server import CTL, Folder, Server, run_cli
+from harness.waiting import until
 
 
 class SchemaRegistry(unittest.TestCase):

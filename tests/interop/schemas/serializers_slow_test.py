@@ -1,12 +1,10 @@
-#!/usr/bin/env python3
 """Confluent's serializers for Python, JavaScript and Go, and ripariumctl, read each other's records in all three formats."""
 import itertools
 import unittest
 
-import registries
-import serializers
-from serializers import ORDER, TYPES
-from server import serve
+from harness import registries, serializers
+from harness.serializers import ORDER, TYPES
+from harness.server import serve
 
 
 class AcrossLanguages(unittest.TestCase):

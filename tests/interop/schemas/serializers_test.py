@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """The Avro, JSON Schema and Protobuf serializers of the current confluent-kafka against the schema registry."""
 import unittest
 
-import serializers
-from serializers import DATA, ORDER, TYPES, schema_id
-from server import serve
+from harness import serializers
+from harness.serializers import DATA, ORDER, TYPES, schema_id
+from harness.server import serve
 
 from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryError, header_schema_id_serializer
 from confluent_kafka.serialization import SerializationError

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Who can reach a cluster is shown, and neither an edit of its file nor a container widens that silently."""
 import json
 import os
@@ -7,9 +6,9 @@ import re
 import shlex
 import socket
 
-from container_test import CONTAINER, HOST, TOKEN, ContainerCase, main
-from server import Server, ripariumctl, run_cli
-from waiting import until
+from harness.container_case import CONTAINER, HOST, TOKEN, ContainerCase, main
+from harness.server import Server, ripariumctl, run_cli
+from harness.waiting import until
 
 
 def access(server):

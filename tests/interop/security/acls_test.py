@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """Tests ACLs with real clients: a resource's first ACL denies other principals, a deny ACL wins, and clients get the right error."""
 import json
 import unittest
 
-import clients
 import confluent_kafka
-import server
-from waiting import until_equal
+
+from harness import clients, server
+from harness.waiting import until_equal
 
 ME = 'User:ANONYMOUS'
 

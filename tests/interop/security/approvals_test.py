@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A cluster or account folder from someone else acts outside itself only after the user has approved it."""
 import http.server
 import json
@@ -8,9 +7,9 @@ import shutil
 import threading
 import unittest
 
-from raw_client import ctl_output
-from server import Folder, Server, run_cli
-from waiting import until
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server, run_cli
+from harness.waiting import until
 
 ALWAYS_IN_ALARM = ('--metric', 'ActiveControllerCount', '--at-least', '0', '--period', '1s')
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests encryption at rest: no plaintext is on disk, a restart needs the master key, and the cluster can be exported to Apache
 Kafka.
 """
@@ -9,8 +8,7 @@ import pathlib
 import subprocess
 import unittest
 
-import clients
-import server
+from harness import clients, server
 
 TOPIC = 'secret-orders'
 RECORDS = [b'a very secret order %d' % number for number in range(500)]

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """What a cluster exposes to other local users and to web pages: its files, its Prometheus ports, unsigned tokens."""
 import http.client
 import os
@@ -6,8 +5,8 @@ import pathlib
 import stat
 import unittest
 
-from raw_client import ctl_output
-from server import Folder, Server
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server
 
 PROMETHEUS_PORTS = (11001, 11002)
 

@@ -1,21 +1,18 @@
-#!/usr/bin/env python3
 """A helper is not the owner, and an address is not an identity (.github/SECURITY.md). It runs a real worker and SQL server."""
 import contextlib
 import os
 import resource
 import signal
 import socket
-import subprocess
-import sys
 import unittest
 import urllib.parse
 
-import streaming_sql
-from kafka_connect import ConnectServer
-from server import HELPER_MARKS, RLIMIT_LOCKS, Folder, as_helper, temporary_state_dir
-from waiting import until
+from harness import streaming_sql
+from harness.impostors import IMPOSTOR, OTHER_UID, run_python
+from harness.kafka_connect import ConnectServer
+from harness.server import HELPER_MARKS, RLIMIT_LOCKS, Folder, as_helper, temporary_state_dir
+from harness.waiting import until
 
-OTHER_UID = 65534
 STATUS = """
 import socket, sys
 connection = socket.create_connection((sys.argv[1], int(sys.argv[2])), 60)
@@ -25,29 +22,11 @@ try:
 except ConnectionError:
     print('closed')
 """
-# Listens as another user as soon as the address is free, and prints what a number of connections send.
-IMPOSTOR = """
-import contextlib, os, socket, sys, waiting
-for _ in waiting.attempts('the address is free'):
-    os.setuid(int(sys.argv[4]))
-    with contextlib.suppress(OSError):
-        listener = socket.create_server((sys.argv[1], int(sys.argv[2])))
-        break
-listener.settimeout(60)
-for _ in range(int(sys.argv[3])):
-    with listener.accept()[0] as connection, contextlib.suppress(ConnectionError):
-        sys.stdout.buffer.write(connection.recv(100))
-"""
 
 
 def address_of(url):
     parts = urllib.parse.urlsplit(url)
     return parts.hostname, parts.port
-
-
-def run_python(code, *arguments, prefix=()):
-    return subprocess.check_output([*prefix, sys.executable, '-B', '-c', code, *map(str, arguments)],
-                                   cwd=os.path.dirname(os.path.abspath(__file__)), timeout=120)
 
 
 def status(url, path, helper=None):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests access from containers and the local network.
 
 The test runs in its own network namespace, with dummy interfaces in the loopback range. It is skipped if namespaces are
@@ -10,10 +9,10 @@ import subprocess
 import sys
 import unittest
 
-import registries
-from raw_client import RawConnection, ctl_output
-from control_test import ctl, status
-from server import CTL, Folder, Server
+from harness import registries
+from harness.control import ctl, status
+from harness.raw_client import RawConnection, ctl_output
+from harness.server import CTL, Folder, Server
 
 UNSHARE = ['unshare', '--net'] + ([] if os.geteuid() == 0 else ['--map-root-user'])
 BRIDGE, NETWORK = '127.0.17.1', '127.0.168.1'

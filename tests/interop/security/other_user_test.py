@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Another operating-system user is not trusted as a client or as a server. Needs root, to run a process as that user."""
 import os
 import pathlib
@@ -9,25 +8,14 @@ import tempfile
 import unittest
 from unittest import mock
 
-import aws
+from harness import aws
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
-from msk_connect import location
-from raw_client import RawConnection, encode_string, first_address
-from control_test import ctl
-from server import Folder, Server, as_helper, temporary_state_dir
+from harness.control import ctl
+from harness.impostors import MADE_UP_KEYS, OTHER_UID, RELAY
+from harness.msk_connect import location
+from harness.raw_client import RawConnection, encode_string, first_address
+from harness.server import Folder, Server, as_helper, temporary_state_dir
 
-OTHER_UID = 65534
-MADE_UP_KEYS = {'AWS_ACCESS_KEY_ID': 'test', 'AWS_SECRET_ACCESS_KEY': 'test'}
-# Forwards one connection, so that the server sees a socket of the user who runs this.
-RELAY = """
-import select, socket, sys
-listener = socket.create_server(('127.0.0.1', 0))
-listener.settimeout(60)
-print(listener.getsockname()[1], flush=True)
-ends = [listener.accept()[0], socket.create_connection((sys.argv[1], int(sys.argv[2])))]
-while (ready := select.select(ends, [], [], 60)[0]) and (data := ready[0].recv(65536)):
-    ends[ready[0] is ends[0]].sendall(data)
-"""
 CONTROL_SOCKET = """
 import socket, sys
 listener = socket.socket(socket.AF_UNIX)

@@ -1,19 +1,12 @@
-#!/usr/bin/env python3
 """Riparium's own clients stay with the cluster that was named, and follow its brokers (decision 0145)."""
 import json
 import os
 import subprocess
 import unittest
 
-from server import CTL, Server, die_with_parent, run_cli, temporary_state_dir
-from waiting import TIMEOUT_SECONDS, until, until_equal
-
-WRONG_CLUSTER = 'INCONSISTENT_CLUSTER_ID'
-
-
-def unrelated_server():
-    """A cluster that knows nothing of the others, so it takes the first free addresses."""
-    return Server('--preset', 'single', environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()})
+from harness.impostors import WRONG_CLUSTER, unrelated_server
+from harness.server import CTL, Server, die_with_parent, run_cli, temporary_state_dir
+from harness.waiting import TIMEOUT_SECONDS, until, until_equal
 
 
 def selection(server):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Whatever is revoked or replaced stops working: rules, ranges, keys, sessions, passwords, CAs and tokens."""
 import datetime
 import json
@@ -9,14 +8,13 @@ import subprocess
 import unittest
 from unittest import mock
 
-import aws
-import aws_emulator
-from aws import expect_error
+from harness import aws, aws_emulator
+from harness.aws import expect_error
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
-from raw_client import RawConnection, ctl_output
-from server import Folder, Server
-from vpc import Vpc, permission
-from waiting import until, until_equal
+from harness.raw_client import RawConnection, ctl_output
+from harness.server import Folder, Server
+from harness.vpc import Vpc, permission
+from harness.waiting import until, until_equal
 
 LOCAL, OTHER = '10.0.0.0/16', '10.9.0.0/16'
 EVERYTHING = {'PolicyName': 'all', 'PolicyDocument': aws.policy(('Allow', '*', '*'))}

@@ -1,13 +1,12 @@
-#!/usr/bin/env python3
 """Tests SASL logins (SCRAM and PLAIN) with real clients, and adding and removing users while the cluster runs."""
 import json
 import subprocess
 import time
 import unittest
 
-import clients
 import confluent_kafka
-import server
+
+from harness import clients, server
 
 TOPIC = 'logged'
 

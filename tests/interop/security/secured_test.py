@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests a secured cluster end to end: the audit log, the handling of secrets, and security changes at runtime."""
 import base64
 import http.server
@@ -13,11 +12,11 @@ import threading
 import time
 import unittest
 
-from raw_client import RawConnection, await_audit_entry, first_address, ctl_output, encode_string
-from control_test import ctl, status
-from server import CTL, Folder, Server
-from tls_test import openssl
-from waiting import until
+from harness.certificates import openssl
+from harness.control import ctl, status
+from harness.raw_client import RawConnection, await_audit_entry, ctl_output, encode_string, first_address
+from harness.server import CTL, Folder, Server
+from harness.waiting import until
 
 MECHANISMS = ('--config', 'sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN,OAUTHBEARER')
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests TLS with kcat, librdkafka, kafka-python and OpenSSL, with and without client certificates."""
 import json
 import os
@@ -11,16 +10,13 @@ import unittest
 import confluent_kafka
 import kafka
 
-import clients
-from bad_input_test import request
-from raw_client import first_address
-from server import Folder, Server, serve
+from harness import clients
+from harness.certificates import openssl
+from harness.framing import request
+from harness.raw_client import first_address
+from harness.server import Folder, Server, serve
 
 RECORDS = [b'record %d' % number for number in range(2000)] + [os.urandom(300_000)]
-
-
-def openssl(*arguments, **options):
-    return subprocess.run(['openssl', *arguments], capture_output=True, timeout=30, check=False, **options)
 
 
 class Certificates:

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """`ripariumctl sql`, its shell, and the SQL statements of cluster files, with a real SQL server."""
 import fcntl
 import json
@@ -9,9 +8,9 @@ import subprocess
 import termios
 import unittest
 
-import streaming_sql
-from server import CTL, Folder, Server, run_cli
-from streaming_sql import TIMEOUT_SECONDS
+from harness import streaming_sql
+from harness.server import CTL, Folder, Server, run_cli
+from harness.streaming_sql import TIMEOUT_SECONDS
 
 SCRIPT = """DEFINE least = '100';
 CREATE TYPE money AS DECIMAL(22, 2);

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The client libraries for ksqlDB from PyPI and npm work with the SQL server. The checks are in peers/."""
 import json
 import os
@@ -6,9 +5,9 @@ import subprocess
 import sys
 import unittest
 
-import registries
-from server import Server
-from streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
+from harness import registries
+from harness.server import Server
+from harness.streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
 
 registries.OPTIONAL_WHEELS.update(
     ksqldb='ksqldb==1.0.1',

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Manages the connectors of a real Kafka Connect worker with SQL statements."""
 import json
 import pathlib
@@ -6,9 +5,9 @@ import socket
 import unittest
 import urllib.parse
 
-import kafka_connect
-from server import Folder, run_cli
-from streaming_sql import SqlCluster, eventually
+from harness import kafka_connect
+from harness.server import Folder, run_cli
+from harness.streaming_sql import SqlCluster, eventually
 
 PASSWORD = 'a-password-for-nobody-else'
 

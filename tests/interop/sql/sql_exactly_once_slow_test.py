@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """With exactly_once_v2 and two SQL servers, aggregates stay exact when a server and a broker are killed under load."""
 import collections
 import itertools
@@ -11,8 +10,8 @@ import unittest
 from confluent_kafka import OFFSET_BEGINNING, Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient
 
-from server import Server, run_cli
-from streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
+from harness.server import Server, run_cli
+from harness.streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
 
 PARTITIONS = 4
 WINDOW_MS = 1000

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """SQL exchanges Avro, Protobuf and JSON Schema records with the serializers of confluent-kafka, through the schema registry."""
 import http.server
 import threading
@@ -6,9 +5,9 @@ import unittest
 import urllib.error
 import urllib.request
 
-import serializers  # First, so that the current confluent-kafka is loaded instead of the system's.
-from server import Server
-from streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlServer, eventually
+from harness import serializers  # First, so that the current confluent-kafka is loaded instead of the system's.
+from harness.server import Server
+from harness.streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlServer, eventually
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 

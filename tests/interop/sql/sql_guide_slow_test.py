@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """Runs the `sql` blocks of the user guide with a real server."""
 import json
 import unittest
 
-import guide
-from streaming_sql import EARLIEST, SqlCluster, eventually
+from harness import guide
+from harness.streaming_sql import EARLIEST, SqlCluster, eventually
 
 ORDERS = """
     CREATE STREAM seed (id INT, region STRING, price DOUBLE, items ARRAY<STRING>, quantities ARRAY<INT>)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the SQL servers that Riparium runs: secured clusters, faults, restored data folders and external clusters."""
 import json
 import os
@@ -7,10 +6,10 @@ import shutil
 import signal
 import unittest
 
-from aws import Account, provisioned
-from msk_connect import eventually
-from server import Folder, Server, run_cli
-from streaming_sql import SqlClient, SqlCluster, install
+from harness.aws import Account, provisioned
+from harness.msk_connect import eventually
+from harness.server import Folder, Server, run_cli
+from harness.streaming_sql import SqlClient, SqlCluster, install
 
 TOTALS = """CREATE STREAM sales (shop STRING KEY, amount INT) WITH (KAFKA_TOPIC='sales', VALUE_FORMAT='{}', PARTITIONS=2);
             CREATE TABLE totals AS SELECT shop, SUM(amount) AS total FROM sales GROUP BY shop;"""

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Persistent queries lose no state in a restart, and no records when their topic is created again."""
 import json
 import os
@@ -6,8 +5,8 @@ import signal
 import time
 import unittest
 
-from streaming_sql import EARLIEST, SqlCluster
-from waiting import until, until_equal
+from harness.streaming_sql import EARLIEST, SqlCluster
+from harness.waiting import until, until_equal
 
 DAY_MS = 86_400_000
 TIMEOUT_SECONDS = 180

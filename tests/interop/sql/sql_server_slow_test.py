@@ -7,11 +7,11 @@ import unittest
 
 import confluent_kafka
 
-import clients
-from msk_connect import eventually
-from raw_client import ctl_output
-from server import Server, serve
-from streaming_sql import EARLIEST, SqlServer
+from harness import clients
+from harness.msk_connect import eventually
+from harness.raw_client import ctl_output
+from harness.server import Server, serve
+from harness.streaming_sql import EARLIEST, SqlServer
 
 COUNTS = 'CREATE TABLE counts AS SELECT k, COUNT(*) AS n FROM events GROUP BY k;'
 

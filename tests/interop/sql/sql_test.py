@@ -1,9 +1,8 @@
-#!/usr/bin/env python3
 """Runs the usual first tutorial of streaming SQL through `ripariumctl serve --sql`, with a real server."""
 import time
 import unittest
 
-from streaming_sql import EARLIEST, SqlCluster, eventually
+from harness.streaming_sql import EARLIEST, SqlCluster, eventually
 
 TUTORIAL = """
     CREATE STREAM readings (sensor_id VARCHAR KEY, temperature DOUBLE, event_time TIMESTAMP)

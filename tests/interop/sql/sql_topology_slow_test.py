@@ -3,8 +3,8 @@ import unittest
 
 import confluent_kafka
 
-from server import serve
-from streaming_sql import EARLIEST, SqlServer, eventually
+from harness.server import serve
+from harness.streaming_sql import EARLIEST, SqlServer, eventually
 
 KEYS = [f'k{n:02}' for n in range(20)]
 

@@ -1,29 +1,18 @@
-#!/usr/bin/env python3
 """Checks that a compacted topic shrinks on every replica and that real clients read the latest value of each key."""
 import json
 import pathlib
 import unittest
 
-import clients
 import confluent_kafka
 import kafka
-import segments
-import server
-from raw_client import ctl_output
 from confluent_kafka.admin import NewTopic
-from waiting import until
+
+from harness import clients, segments, server
+from harness.compaction import table
+from harness.raw_client import ctl_output
+from harness.waiting import until
 
 KEYS = 50
-
-
-def table(records):
-    """The newest value of each key that has one."""
-    newest = {}
-    for key, value in records:
-        newest.pop(key, None)
-        if value is not None:
-            newest[key] = value
-    return newest
 
 
 class Compaction(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that damaged or unavailable records are reported and that the remaining records stay readable."""
 import json
 import pathlib
@@ -9,10 +8,10 @@ import unittest
 
 import confluent_kafka
 
-from raw_client import ctl_output
-from control_test import ctl, status
-from server import CTL, Folder, Server
-from waiting import until
+from harness.control import ctl, status
+from harness.raw_client import ctl_output
+from harness.server import CTL, Folder, Server
+from harness.waiting import until
 
 
 class Damage(unittest.TestCase):

@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 """Checks that every way of opening a folder of a later format version refuses it, and leaves it untouched."""
 import os
 import pathlib
 import unittest
 
-from server import Folder, Server, run_cli
+from harness.server import Folder, Server, run_cli
 
 
 class LaterFormat(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that Apache Kafka's DumpLogSegments reads all of Riparium's segments and metadata records without errors.
 
 The test is skipped (exit code 77) if Java, Maven or the network is unavailable. In CI (CI=true), it fails instead.
@@ -9,11 +8,9 @@ import re
 import subprocess
 import unittest
 
-import apache_kafka
-import clients
-import segments
-from server import Folder, Server
-from waiting import until
+from harness import apache_kafka, clients, segments
+from harness.server import Folder, Server
+from harness.waiting import until
 
 ERROR_PATTERN = re.compile(r'invalid|corrupt|mismatch|error|exception|could not|not readable|isvalid: false', re.I)
 

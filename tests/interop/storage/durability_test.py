@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Acknowledged records survive lost folders, oversized admin requests and concurrent offline operations."""
 import fcntl
 import pathlib
@@ -7,11 +6,11 @@ import struct
 import subprocess
 import unittest
 
-import schema
-from raw_client import RawConnection, ctl_output, encode_string
-from control_test import status
-from server import CTL, Folder, Server
-from waiting import until
+from harness import schema
+from harness.control import status
+from harness.raw_client import RawConnection, ctl_output, encode_string
+from harness.server import CTL, Folder, Server
+from harness.waiting import until
 
 PARTITIONS = 3
 RECORD_LIST_TOO_LARGE = 18

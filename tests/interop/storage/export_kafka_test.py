@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests `ripariumctl export-kafka`: Apache Kafka starts on a stopped cluster's folders and serves every topic, config and record.
 
 Groups resume from their offsets, and transactions stay committed, aborted or open. The test is skipped (exit code 77) if Java,
@@ -11,46 +10,15 @@ import subprocess
 import time
 import unittest
 
-import apache_kafka
-import clients
-import compaction_test
-import segments
-import transactions_test as transactions
-from raw_client import ctl_output, first_address
 from confluent_kafka import admin as confluent_admin
-from control_test import ctl, status
-from server import Folder, Server, die_with_parent
-from streams_test import STREAMS, WordCount
-from waiting import retries, until, until_equal
 
-TIMEOUT = 180
-
-
-class ApacheKafka:
-    """Runs one Apache Kafka process for each exported properties file."""
-
-    def __init__(self, files, logs):
-        self.nodes = {}
-        for file in files:
-            name = pathlib.Path(file).stem
-            log = open(pathlib.Path(logs, f'{name}.log'), 'wb')
-            self.nodes[name] = (subprocess.Popen(
-                ['java', '-Xms128m', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*',
-                 f'-Dkafka.logs.dir={logs}', 'kafka.Kafka', file],
-                stdout=log, stderr=subprocess.STDOUT, preexec_fn=die_with_parent), log.name)
-            log.close()
-
-    def exit_error(self):
-        for name, (process, log) in self.nodes.items():
-            if process.poll() is not None:
-                return f'{name} ended with {process.returncode}: ' + pathlib.Path(log).read_text()[-3000:]
-        return None
-
-    def stop(self):
-        """Kills the processes, because their data is no longer needed."""
-        for process, _ in self.nodes.values():
-            process.kill()
-            process.wait()
+from harness import apache_kafka, clients, compaction, segments, transactions
+from harness.control import ctl, status
+from harness.exported_kafka import TIMEOUT, ApacheKafka
+from harness.raw_client import ctl_output, first_address
+from harness.server import Folder, Server
+from harness.waiting import until, until_equal
+from harness.word_count import STREAMS, WordCount
 
 
 class ExportKafka(unittest.TestCase):
@@ -102,7 +70,7 @@ class ExportKafka(unittest.TestCase):
         self.topic(running, 'table', 1, cleanup_policy='compact', segment_bytes=1 << 20, min_cleanable_dirty_ratio=0.01)
         rows = [(b'key %d' % (number % 50), b'%d ' % number + b'x' * 1000, []) for number in range(6000)] + [(b'key 7', None, [])]
         clients.Confluent.produce(running, 'table', rows)
-        self.table = compaction_test.table((key, value) for key, value, _ in rows)
+        self.table = compaction.table((key, value) for key, value, _ in rows)
         until(lambda: max(segments.sizes(pathlib.Path(self.folder), 'table')) <= 2_500_000, 'the table is compacted', TIMEOUT)
 
     def transact(self, running):
@@ -202,25 +170,9 @@ class ExportKafka(unittest.TestCase):
         self.addCleanup(self.apache.stop)
         return bootstrap, rows
 
-    def await_kafka(self, bootstrap, rows):
-        """Waits until every broker is registered and every partition has a leader."""
-        client = confluent_admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0})
-        seen = None
-        for _ in retries(TIMEOUT):
-            exit_error = self.apache.exit_error()
-            self.assertIsNone(exit_error, exit_error)
-            try:
-                seen = client.list_topics(timeout=2)
-            except clients.confluent_kafka.KafkaException:
-                continue
-            leaders = [partition.leader for topic in seen.topics.values() for partition in topic.partitions.values()]
-            if len(seen.brokers) == len(rows['brokers']) and leaders and min(leaders) >= 0:
-                return seen
-        self.fail(f'Apache Kafka is not ready: {seen and seen.brokers}')
-
     def check(self, preset):
         bootstrap, rows = self.export(preset)
-        seen = self.await_kafka(bootstrap, rows)
+        seen = self.apache.await_ready(bootstrap, rows)
 
         class Kafka:
             pass
@@ -241,7 +193,7 @@ class ExportKafka(unittest.TestCase):
         configs = client.describe_configs([resource])[resource].result(30)
         self.assertEqual((configs['retention.ms'].value, configs['max.message.bytes'].value), ('-1', '2000000'))
         self.assertEqual(self.topic_ids(bootstrap), self.ids)
-        self.assertEqual(compaction_test.table(self.rows(Kafka)), self.table)
+        self.assertEqual(compaction.table(self.rows(Kafka)), self.table)
         self.check_transactions(Kafka)
         self.check_groups(Kafka)
         clients.Confluent.produce(Kafka, 'compacted', self.records[:5])

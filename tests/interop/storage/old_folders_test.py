@@ -6,10 +6,10 @@ import tarfile
 import time
 import unittest
 
-import aws
-from raw_client import ctl_output
-from server import ROOT, Folder, Server
-from waiting import until
+from harness import aws
+from harness.raw_client import ctl_output
+from harness.server import ROOT, Folder, Server
+from harness.waiting import until
 
 RECORDS = [f'record {number}' for number in range(30)]
 

@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 """Checks that data that was unsynced when a broker was killed is synced after its restart."""
 import pathlib
 import unittest
 
-from raw_client import ctl_output
-from server import Folder, Server
-from waiting import until
+from harness.raw_client import ctl_output
+from harness.server import Folder, Server
+from harness.waiting import until
 
 
 class Recovery(unittest.TestCase):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that a cluster restarts with the same brokers, storage, configs and addresses, also after kill -9 and in any start
 order.
 """
@@ -10,12 +9,13 @@ import socket
 import subprocess
 import unittest
 
-import clients
 from confluent_kafka import admin as confluent_admin
-from control_test import ctl, status
-from serve_test import refused, snapshot
-from server import CTL, Folder, Server
-from waiting import attempts
+
+from harness import clients
+from harness.control import ctl, status
+from harness.refusals import refused, snapshot
+from harness.server import CTL, Folder, Server
+from harness.waiting import attempts
 
 GIB = 1 << 30
 RECORDS = [(b'k%d' % number, b'value %d' % number, []) for number in range(300)]

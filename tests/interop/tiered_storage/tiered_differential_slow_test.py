@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The same requests for tiered topics go to Riparium and to Apache Kafka with LocalTieredStorage. Offsets and errors must be equal."""
 import itertools
 import random
@@ -7,12 +6,11 @@ import subprocess
 import time
 import unittest
 
-import apache_cluster
-import apache_kafka
-import server
-from differential.comparison import Broker, Comparison, values_of
-from differential_slow_test import await_coordinators
 from kafka.record import MemoryRecords
+
+from harness import apache_cluster, apache_kafka, server
+from harness.coordinators import await_coordinators
+from harness.differential.comparison import Broker, Comparison, values_of
 
 LATEST, EARLIEST, MAX_TIMESTAMP, EARLIEST_LOCAL, LATEST_TIERED, EARLIEST_PENDING_UPLOAD = SPECIAL_TIMESTAMPS = range(-1, -7, -1)
 # A batch has 5 records and 300 kB, so a segment has 3 batches and 15 records.

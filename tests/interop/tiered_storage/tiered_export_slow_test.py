@@ -1,24 +1,19 @@
-#!/usr/bin/env python3
 """`ripariumctl export-kafka` brings remote segments back, and Apache Kafka then serves every record from every replica."""
 import pathlib
 import re
 import unittest
 
-import apache_kafka
-import clients
-import export_kafka_test as export
-import transactions_test as transactions
-from control_test import status
-from raw_client import ctl_output
-from server import Folder
-from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, tiered_server, until
+from harness import apache_kafka, clients, transactions
+from harness.control import status
+from harness.exported_kafka import ApacheKafka
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, tiered_server, until
 
 LOG_START = 13
 
 
 class TieredExport(unittest.TestCase):
-    await_kafka = export.ExportKafka.await_kafka
-
     def setUp(self):
         self.root = pathlib.Path(self.enterContext(Folder()))
         self.data = self.root / 'data'
@@ -80,9 +75,9 @@ class TieredExport(unittest.TestCase):
         rows = status(self.data)
         server.kill()
 
-        self.apache = export.ApacheKafka(self.export(), self.root)
+        self.apache = ApacheKafka(self.export(), self.root)
         self.addCleanup(self.apache.stop)
-        self.await_kafka(server.bootstrap, rows)
+        self.apache.await_ready(server.bootstrap, rows)
         self.records += fill(server, 'orders', 10, first=len(self.records))
         self.check_records(server)
         commands = re.findall(r'kafka-configs\.sh (.*)', (self.data / 'kafka/README.md').read_text())

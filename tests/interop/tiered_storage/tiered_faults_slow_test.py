@@ -1,12 +1,11 @@
-#!/usr/bin/env python3
 """Tests tiered storage under faults of the store and of the brokers, and the removal of remote segments."""
 import pathlib
 import shutil
 import unittest
 
-from fault_harness import Load, await_healthy
-from server import Folder
-from tiered_storage import await_offloaded, create_tiered_topic, files_matching, fill, local_starts, read, remote_segments, tiered_server, until
+from harness.fault_harness import Load, await_healthy
+from harness.server import Folder
+from harness.tiered_storage import await_offloaded, create_tiered_topic, files_matching, fill, local_starts, read, remote_segments, tiered_server, until
 
 TOPIC = 'orders'
 

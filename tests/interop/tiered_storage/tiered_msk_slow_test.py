@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tiered storage through the MSK API: AWS's tutorial, UpdateStorage, strict mode, export and replication."""
 import base64
 import json
@@ -6,10 +5,10 @@ import pathlib
 import types
 import unittest
 
-import aws
-from raw_client import ctl_output
-from server import Folder
-from tiered_storage import SEGMENT_BYTES, await_offloaded, fill, local_starts, read, remote_segments, until
+from harness import aws
+from harness.raw_client import ctl_output
+from harness.server import Folder
+from harness.tiered_storage import SEGMENT_BYTES, await_offloaded, fill, local_starts, read, remote_segments, until
 
 TIERED = {'remote.storage.enable': 'true', 'segment.bytes': SEGMENT_BYTES, 'local.retention.bytes': 1}
 DISABLED = {'remote.storage.enable': 'false', 'remote.log.msk.disable.policy': 'Delete'}

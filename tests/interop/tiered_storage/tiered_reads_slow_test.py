@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Reads the remote tier with the current librdkafka and kafka-python, kcat, the Java consumers and ripariumctl, also while the
 store is slow, unavailable or damaged."""
 import collections
@@ -8,7 +7,7 @@ import sys
 import time
 import unittest
 
-import registries
+from harness import registries
 
 try:
     sys.path.insert(0, str(registries.toolchain('python-clients')))
@@ -18,10 +17,10 @@ except registries.Unreachable as unreachable:
 import confluent_kafka
 from confluent_kafka import TopicPartition
 
-import apache_kafka
-from clients import Confluent, KafkaPython, Kcat
-from server import CTL, Server
-from tiered_storage import await_offloaded, create_tiered_topic, fill, remote_segments, tiered_server, until
+from harness import apache_kafka
+from harness.clients import Confluent, KafkaPython, Kcat
+from harness.server import CTL, Server
+from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, remote_segments, tiered_server, until
 
 KEYS = [str(n) for n in range(350)]
 

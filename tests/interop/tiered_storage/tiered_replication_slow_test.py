@@ -7,9 +7,9 @@ import unittest
 import confluent_kafka
 from kafka.record.default_records import DefaultRecordBatchBuilder
 
-from raw_client import RawConnection, encode_string
-from server import Folder
-from tiered_storage import await_offloaded, create_tiered_topic, fill, read, tiered_server, until
+from harness.raw_client import RawConnection, encode_string
+from harness.server import Folder
+from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, read, tiered_server, until
 
 TOPIC = 'orders'
 EARLIEST, EARLIEST_LOCAL, LATEST_TIERED = -2, -4, -5

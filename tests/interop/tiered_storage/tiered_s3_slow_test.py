@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tiered storage against MinIO from conda-forge, which verifies signatures and payload hashes, and against Riparium's AWS endpoint."""
 import os
 import pathlib
@@ -7,12 +6,10 @@ import socket
 import subprocess
 import unittest
 
-import aws
-import aws_emulator
-import registries
-from raw_client import ctl_output
-from server import BIN, Folder, Server, die_with_parent
-from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, tiered_server, until
+from harness import aws, aws_emulator, registries
+from harness.raw_client import ctl_output
+from harness.server import BIN, Folder, Server, die_with_parent
+from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, tiered_server, until
 
 KEYS = {'AWS_ACCESS_KEY_ID': 'riparium', 'AWS_SECRET_ACCESS_KEY': 'not-a-real-secret'}
 

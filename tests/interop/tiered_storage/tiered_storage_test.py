@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tiered storage with a real client: offloading, a failing store, and a store that stays with its cluster."""
 import json
 import pathlib
@@ -6,8 +5,8 @@ import shutil
 import subprocess
 import unittest
 
-from server import CTL, Folder, Server
-from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
+from harness.server import CTL, Folder, Server
+from harness.tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
 
 FAST = ('--config', 'remote.log.manager.task.interval.ms=50')
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests the Java transactional producer, which bumps its epoch with each transaction (KIP-890): a copy with random aborts and a
 killed broker, and kafka-transactions.
 
@@ -8,11 +7,9 @@ import json
 import subprocess
 import unittest
 
-import apache_kafka
-import clients
-import fault_harness
-from server import die_with_parent, serve
-from transactions_test import producer, read
+from harness import apache_kafka, clients, fault_harness
+from harness.server import die_with_parent, serve
+from harness.transactions import producer, read
 
 TIMEOUT = 120
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests librdkafka's transactional producer: committed records are read, aborted ones are not, and a transactional copy of a
 topic is exact while brokers are killed.
 
@@ -10,43 +9,15 @@ import threading
 import time
 import unittest
 
-import clients
 import confluent_kafka
-import fault_harness
-from server import serve
+
+from harness import clients, fault_harness
+from harness.server import serve
+from harness.transactions import TIMEOUT, producer, read
 
 PARTITIONS = 3
-TIMEOUT = 60
 RUNS = int(os.environ.get('COPY_RUNS', '1'))
 SEED = int(os.environ.get('COPY_SEED', random.randrange(1 << 32)))
-
-
-def producer(server, name, **settings):
-    client = confluent_kafka.Producer({
-        'bootstrap.servers': server.bootstrap, 'transactional.id': name, 'log_level': 0, 'linger.ms': 1,
-        'socket.timeout.ms': 10000, 'reconnect.backoff.ms': 20, 'reconnect.backoff.max.ms': 500, **settings})
-    client.init_transactions(TIMEOUT)
-    return client
-
-
-def read(server, topic, partition, count, committed=True):
-    """Returns `count` values from the start of a partition, or fewer if the partition ends first."""
-    consumer = confluent_kafka.Consumer({
-        'bootstrap.servers': server.bootstrap, 'group.id': 'auditor', 'enable.auto.commit': False, 'log_level': 0,
-        'enable.partition.eof': True, 'isolation.level': 'read_committed' if committed else 'read_uncommitted'})
-    consumer.assign([confluent_kafka.TopicPartition(topic, partition, 0)])
-    values, deadline = [], time.monotonic() + TIMEOUT
-    while len(values) <= count and time.monotonic() < deadline:
-        message = consumer.poll(1)
-        if message is None:
-            continue
-        if message.error():
-            if message.error().code() == confluent_kafka.KafkaError._PARTITION_EOF:
-                break
-            continue
-        values.append(message.value())
-    consumer.close()
-    return values
 
 
 class Copy(threading.Thread):

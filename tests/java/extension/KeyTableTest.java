@@ -61,7 +61,7 @@ class KeyTableTest implements WorkerEnvironment {
     void everySupportedKeyIsInATestAgainstAServer() throws IOException {
         List<String> methods = new ArrayList<>(); // Each starts with the names of its file and of itself.
         for (String file : List.of("keys", "own_plugins", "jdbc_sink")) {
-            String text = Files.readString(Path.of("../../../tests/interop/connect_" + file + "_slow_test.py"));
+            String text = Files.readString(Path.of("../../../tests/interop/connect/connect_" + file + "_slow_test.py"));
             Stream.of(text.split("\n    def ")).forEach(method -> methods.add(file + " " + method));
         }
         List<String> untested = new ArrayList<>();

@@ -20,7 +20,7 @@ constexpr std::string_view resource_policy_warning =
     "Resource policies and ACLs are stored, but grant and deny nothing. Use identity policies.";
 
 /// A listed service's Get, List and Describe operations are allowed too. Add an operation only together with
-/// a call in tests/interop/emulator_test.py.
+/// a call in tests/interop/aws_services/emulator_test.py.
 constexpr AllowedOperations allowed_operations[] = {
     {"s3", "bucket bucket?delete bucket?tagging bucket?versioning bucket?notification object object?uploads "
            "object?uploadId object?tagging control/tags"},

@@ -1,7 +1,7 @@
 """Runs MiniStack on a Unix socket, and saves its state after changes instead of only at shutdown.
 
 Usage: launcher.py USE_LOCK SOCKET_NAME, in the folder of the socket. It uses internals of the pinned MiniStack version,
-which tests/interop/emulator_test.py and components_slow_test.py exercise. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
+which tests/interop/aws_services/emulator_test.py and components_slow_test.py exercise. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
 root's key, functions get their credentials from the gateway and send their logs to it.
 """
 import asyncio

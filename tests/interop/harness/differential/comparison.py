@@ -8,8 +8,8 @@ import itertools
 import os
 import time
 
-from schema import MESSAGES
-from waiting import attempts, retries
+from harness.schema import MESSAGES
+from harness.waiting import attempts, retries
 
 from .protocol import CLOSED, Connection, record_batch
 

@@ -6,7 +6,7 @@ import socket
 import struct
 
 from kafka.record.default_records import DefaultRecordBatchBuilder
-from schema import MESSAGES, NUMBERS, members
+from harness.schema import MESSAGES, NUMBERS, members
 
 CLOSED = {'connection': 'closed'}
 TIMEOUT = 30

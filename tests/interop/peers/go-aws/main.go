@@ -1,4 +1,4 @@
-// A peer for ../../msk_sdks_test.py that uses the AWS SDK for Go. Each input line is "OPERATION JSON", with URL-encoded JSON.
+// A peer for ../../msk/msk_sdks_test.py that uses the AWS SDK for Go. Each input line is "OPERATION JSON", with URL-encoded JSON.
 // With the arguments "signer|franz-go BROKERS CA_FILE", it logs in with IAM and lists the topics instead.
 package main
 

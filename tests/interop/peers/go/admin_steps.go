@@ -10,7 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 )
 
-// step is one call of an admin client (see ../../contract.py). A leading context is added to the arguments where the method wants one.
+// step is one call of an admin client (see ../../harness/contract.py). A leading context is added to the arguments where the method wants one.
 type step struct {
 	method, expected string
 	arguments        []any

@@ -1,4 +1,4 @@
-// A peer for ../../contract.py that uses a Go client. Usage: go-peers franz-go|sarama|kafka-go ADDRESSES.
+// A peer for ../../harness/contract.py that uses a Go client. Usage: go-peers franz-go|sarama|kafka-go ADDRESSES.
 package main
 
 import (

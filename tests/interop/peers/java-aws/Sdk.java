@@ -1,4 +1,4 @@
-// A peer for ../../msk_sdks_test.py that uses the AWS SDK for Java. Each input line is "OPERATION JSON", with URL-encoded JSON.
+// A peer for ../../msk/msk_sdks_test.py that uses the AWS SDK for Java. Each input line is "OPERATION JSON", with URL-encoded JSON.
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-// The admin steps (see ../../contract.py) of the newest kafka-clients.
+// The admin steps (see ../../harness/contract.py) of the newest kafka-clients.
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

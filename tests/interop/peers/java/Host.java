@@ -1,4 +1,4 @@
-// A shared JVM that runs the commands of ../../contract.py for each version of kafka-clients, and runs Apache Kafka's
+// A shared JVM that runs the commands of ../../harness/contract.py for each version of kafka-clients, and runs Apache Kafka's
 // command-line tools as if each were a separate process.
 //
 //     use FOLDER ADDRESSES         Handle later contract commands with the client jars in FOLDER.

@@ -1,4 +1,4 @@
-// A share consumer with explicit acknowledgement. It uses the line protocol of ../../peer.py.
+// A share consumer with explicit acknowledgement. It uses the line protocol of ../../harness/peer.py.
 //
 //     java ShareMember ADDRESSES GROUP TOPIC [SETTING=VALUE ..]     Group configs, added to share.auto.offset.reset=earliest.
 //
