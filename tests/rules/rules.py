@@ -137,6 +137,12 @@ def check_words(path, text):
             yield source.line_of(text, match.start()), f'{match.group(0)}: a test waits for something, never for time'
 
 
+def check_python_imports(text):
+    for line, name in source.python_imports(text):
+        if any(part.endswith('_test') for part in name.split('.')):
+            yield line, f'{name}: a test is never imported; move what is shared to a helper module, such as tests/interop/harness'
+
+
 def check_pages(root):
     for folder in library_folders(root):
         if any(folder.rglob('*.h')) and not (folder / 'README.md').exists():
@@ -177,7 +183,9 @@ def check_batches(sources):
 def check_file(root, path, text, table, sources):
     """Also adds a C++ file to `sources`."""
     yield from check_words(path, text)
-    if path.suffix == '.java':
+    if path.suffix == '.py':
+        yield from check_python_imports(text)
+    elif path.suffix == '.java':
         yield from check_sizes(path, source.blank(text, source.JAVA_LITERALS))
     elif path.suffix in LIMITS:
         code = source.blank(text)

@@ -50,6 +50,11 @@ class Rules(unittest.TestCase):
         self.refused('engine/wire/a.cpp', '#include "net/b.h"\n', 'wire may not include net')
         self.accepted('engine/wire/a.cpp', '#include "base/b.h"\n#include "wire/c.h"\n')
 
+    def test_nothing_imports_a_python_test(self):
+        for statement in ('import os, b_test as b', 'from b_test import c', 'from sql import (a,\n b_test)', 'def f():\n    import sql.b_test'):
+            self.refused('tests/interop/cli/a_test.py', statement, 'a test is never imported')
+        self.accepted('tests/interop/cli/a_test.py', 'import unittest\nfrom harness import test_libraries  # import b_test\n')
+
     def test_the_table_cannot_allow_a_higher_layer(self):
         self.refused('engine/net/a.cpp', '#include "wire/b.h"\n', 'net is below wire')
 

@@ -1,4 +1,5 @@
 """A minimal C++ and Java parser for the rules: text without comments and literals, statements, calls, function bodies."""
+import ast
 import re
 
 LITERALS = re.compile(
@@ -28,6 +29,15 @@ def line_of(text, offset):
 def code_lines(code):
     """The lines of `code`, as blank() returns it, that count towards a limit: all but empty ones and closing braces."""
     return sum(1 for line in code.split('\n') if line.strip(' \t});,'))
+
+
+def python_imports(text):
+    """Yields (line, dotted name) for everything that a Python source imports."""
+    for node in ast.walk(ast.parse(text)):
+        if isinstance(node, ast.Import):
+            yield from ((node.lineno, alias.name) for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            yield from ((node.lineno, f'{node.module or ""}.{alias.name}') for alias in node.names)
 
 
 def includes(text):
