@@ -25,7 +25,7 @@ riparium_batches(riparium_ui_test_support 36 widgets)
 add_library(riparium_window_test_main STATIC "${CMAKE_SOURCE_DIR}/tests/support/test_program.cpp")
 target_compile_definitions(riparium_window_test_main PRIVATE RIPARIUM_TEST_WINDOWS)
 target_include_directories(riparium_window_test_main PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
-target_link_libraries(riparium_window_test_main PRIVATE Qt6::Widgets Qt6::Test)
+target_link_libraries(riparium_window_test_main PUBLIC riparium_test_checks PRIVATE Qt6::Widgets)
 
 # The monkey tester, which tests/soak also uses.
 add_library(riparium_monkey STATIC "${CMAKE_SOURCE_DIR}/tests/support/monkey.cpp"

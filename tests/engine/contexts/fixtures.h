@@ -18,12 +18,6 @@
 #include <set>
 #include <thread>
 
-#define VERIFY_CONTAINS(text, part)                                                                          \
-    do {                                                                                                     \
-        const std::string checked_text = (text);                                                             \
-        QVERIFY2(checked_text.find(part) != std::string::npos, checked_text.c_str());                        \
-    } while (false)
-
 namespace contexts_test {
 
 template <class T>
