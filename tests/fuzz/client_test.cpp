@@ -28,7 +28,8 @@ private slots:
             }
             succeeded += fuzz::talk_to_any_broker(input.data(), input.size());
         }
-        QVERIFY2(succeeded > rounds / 10 && succeeded < rounds, qPrintable(QString::number(succeeded)));
+        QCOMPARE_GT(succeeded, rounds / 10);
+        QCOMPARE_LT(succeeded, rounds);
     }
 };
 

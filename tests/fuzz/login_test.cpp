@@ -104,7 +104,7 @@ private slots:
                 in += with_password.in ? 1 : 0;
                 QVERIFY(!log_in_damaged(accounts, rules, mechanism, "guess", rng).in);
             }
-        QVERIFY(in > 0); // Otherwise the test proves nothing.
+        QCOMPARE_GT(in, 0); // Otherwise the test proves nothing.
     }
 
     void arbitrary_messages_never_authenticate() {

@@ -67,7 +67,7 @@ private slots:
         window_->findChild<QAbstractButton*>(u"toggleEndpoint"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(window_->findChild<ui::CopyField*>(u"endpoint"_s)->isVisible(), timeoutMs);
         cluster = launch();
-        QVERIFY(endpoint().startsWith(u"http://127.0.0.1:"_s));
+        VERIFY_STARTS_WITH(endpoint(), u"http://127.0.0.1:"_s);
         cluster->run(u"aws.endpoint"_s);
         QCOMPARE(endpoint(), QString());
         launch();

@@ -36,7 +36,10 @@ private slots:
         QWidget* dialog = support::dialogOver(fixture.window());
         const QStringList found = support::inaccessibleControls(dialog ? *dialog : fixture.window());
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
-        if (dialog) QVERIFY(!dialog->windowTitle().isEmpty() && dialog->windowTitle() != "Riparium"_L1);
+        if (dialog) {
+            QVERIFY(!dialog->windowTitle().isEmpty());
+            QCOMPARE_NE(dialog->windowTitle(), "Riparium"_L1);
+        }
     }
 };
 

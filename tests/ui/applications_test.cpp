@@ -86,12 +86,12 @@ private slots:
         QCOMPARE(started.size(), std::size_t{2});
         const auto& writes = std::get<api::ProducerPlan>(started[0].plan);
         const auto& reads = std::get<api::ConsumerPlan>(started[1].plan);
-        QVERIFY(reads.delay_ms * writes.rate > 1000); // The consumer cannot keep up.
+        QCOMPARE_GT(reads.delay_ms * writes.rate, 1000); // The consumer cannot keep up.
         QTRY_COMPARE(f.window().findChildren<ui::LoadGeneratorChip*>().size(), 2);
         QVERIFY(f.window().findChild<ui::LoadGeneratorChip*>()->isVisible());
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
-        QVERIFY(f.find<ui::Banner>("notice")->message().contains(u"on purpose"_s));
+        VERIFY_CONTAINS(f.find<ui::Banner>("notice")->message(), u"on purpose"_s);
     }
     void the_sample_can_be_loaded_again_and_leaves_the_topic_of_the_user_alone() {
         LoadGeneratorFixture f;
@@ -119,11 +119,13 @@ private slots:
         f.settle();
         const QPointer dialog = ui::promptStartProducer(&f.cluster, &f.window());
         const auto boxes = dialog->findChildren<QSpinBox*>();
-        QVERIFY(boxes.size() >= 3);
+        QCOMPARE_GE(boxes.size(), 3);
         boxes[0]->setValue(250);
         boxes[1]->setValue(10);
         QPushButton* start = f.button(dialog, u"Start"_s);
-        QVERIFY(start && !start->isEnabled() && start->toolTip().contains(u"32"_s));
+        QVERIFY(start);
+        QVERIFY(!start->isEnabled());
+        VERIFY_CONTAINS(start->toolTip(), u"32"_s);
         boxes[1]->setValue(512);
         QVERIFY(start->isEnabled());
         start->click();
@@ -149,9 +151,9 @@ private slots:
         start->click();
         f.settle();
         QVERIFY(dialog->isVisible());
-        QVERIFY(f.visibleText(dialog).contains(u"100 already"_s));
+        VERIFY_CONTAINS(f.visibleText(dialog), u"100 already"_s);
         const auto plan = std::get<api::ConsumerPlan>(f.sent<api::StartLoadGenerators>()[0].plan);
-        QVERIFY((plan.topics == std::vector<std::string>{"orders", "clicks"}));
+        QCOMPARE(plan.topics, (std::vector<std::string>{"orders", "clicks"}));
     }
     void the_table_shows_record_outcomes_and_client_errors() {
         LoadGeneratorFixture f;
@@ -164,13 +166,13 @@ private slots:
         auto* page = f.window().centralWidget();
         auto* table = rig::tableNamed(*page, u"Load generators"_s);
         QCOMPARE(table->model()->rowCount(), 3);
-        QVERIFY(f.visibleText(page).contains(u"acknowledged 300"_s));
-        QVERIFY(f.visibleText(page).contains(u"No client errors"_s));
+        VERIFY_CONTAINS(f.visibleText(page), u"acknowledged 300"_s);
+        VERIFY_CONTAINS(f.visibleText(page), u"No client errors"_s);
         f.cluster.bridge().submit(api::CutAz{"b"});
         f.session().tick();
         f.settle();
-        QVERIFY(f.visibleText(page).contains(u"in flight"_s));
-        QVERIFY(!f.visibleText(page).contains(u"No client errors"_s));
+        VERIFY_CONTAINS(f.visibleText(page), u"in flight"_s);
+        VERIFY_NOT_CONTAINS(f.visibleText(page), u"No client errors"_s);
     }
 
     void the_table_and_the_detail_count_redelivered_and_duplicated_records_alike() {
@@ -185,7 +187,7 @@ private slots:
             const QString counter = model->headerData(column, Qt::Horizontal).toString().toLower() + u' ' +
                                     model->index(0, column).data().toString();
             QCOMPARE(counter, column == 6 ? u"redelivered 86"_s : u"duplicated 3"_s);
-            QVERIFY(f.visibleText(page).contains(counter));
+            VERIFY_CONTAINS(f.visibleText(page), counter);
         }
     }
     void a_load_generator_can_be_controlled_from_the_canvas() {
@@ -196,8 +198,9 @@ private slots:
         f.cluster.go(u"home"_s);
         f.settle();
         auto* chip = f.window().findChild<ui::LoadGeneratorChip*>();
-        QVERIFY(chip && chip->isVisible());
-        QVERIFY(chip->accessibleName().contains(u"lag"_s));
+        QVERIFY(chip);
+        QVERIFY(chip->isVisible());
+        VERIFY_CONTAINS(chip->accessibleName(), u"lag"_s);
         QTest::keyClick(chip, Qt::Key_Space);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu);
@@ -208,7 +211,7 @@ private slots:
         const auto steered = f.sent<api::ControlLoadGenerator>();
         QCOMPARE(steered.size(), std::size_t{1});
         QCOMPARE(steered[0].action, api::LoadGeneratorAction::kill);
-        QTRY_VERIFY(chip->accessibleName().contains(u"killed"_s));
+        TRY_VERIFY_CONTAINS(chip->accessibleName(), u"killed"_s);
         QTest::keyClick(chip, Qt::Key_Return);
         QCOMPARE(f.window().navigator().current().page, u"applications"_s);
     }
@@ -224,11 +227,17 @@ private slots:
             return allowed;
         };
         auto running = reasons(LoadGeneratorState::running);
-        QVERIFY(running[u"pause"_s] && running[u"stop"_s] && running[u"kill"_s]);
-        QVERIFY(!running[u"start"_s] && !running[u"forget"_s]);
+        QVERIFY(running[u"pause"_s]);
+        QVERIFY(running[u"stop"_s]);
+        QVERIFY(running[u"kill"_s]);
+        QVERIFY(!running[u"start"_s]);
+        QVERIFY(!running[u"forget"_s]);
         auto killed = reasons(LoadGeneratorState::killed);
-        QVERIFY(!killed[u"pause"_s] && !killed[u"stop"_s] && !killed[u"kill"_s]);
-        QVERIFY(killed[u"start"_s] && killed[u"forget"_s]);
+        QVERIFY(!killed[u"pause"_s]);
+        QVERIFY(!killed[u"stop"_s]);
+        QVERIFY(!killed[u"kill"_s]);
+        QVERIFY(killed[u"start"_s]);
+        QVERIFY(killed[u"forget"_s]);
         QVERIFY(reasons(LoadGeneratorState::stopping)[u"kill"_s]);
     }
 };

@@ -62,7 +62,8 @@ private slots:
         auto* line = f.named<QToolButton>(u"health"_s);
         const ui::BottomPanel& panel = f.window().panel();
         QCOMPARE(line->text(), u"No problems"_s);
-        QVERIFY(line->isVisible() && !panel.isExpanded());
+        QVERIFY(line->isVisible());
+        QVERIFY(!panel.isExpanded());
         line->click();
         QVERIFY(panel.isExpanded());
         f.cluster.go(u"topics"_s);
@@ -73,7 +74,7 @@ private slots:
         const ui::BottomPanel& panel = f.window().panel();
         f.submit(api::CutAz{"b"});
         QTRY_VERIFY(panel.isExpanded());
-        QVERIFY(f.named<QToolButton>(u"health"_s)->text().contains(u"problem"_s));
+        VERIFY_CONTAINS(f.named<QToolButton>(u"health"_s)->text(), u"problem"_s);
         f.submit(api::LiftAllFaults{});
         f.session().catch_up();
         f.settle();
@@ -83,10 +84,10 @@ private slots:
     void an_isolated_az_is_listed_with_its_effects_and_restored_by_its_link() {
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
-        QTRY_VERIFY(f.visibleText().contains(u"AZ b is cut off"_s));
-        QVERIFY(f.visibleText().contains(u"6 partitions have 2 of 3 replicas in sync"_s));
-        QVERIFY(f.visibleText().contains(u"Losing one more broker would block writes"_s));
-        QTRY_VERIFY(f.visibleText().contains(u"cut off 0"_s)); // The column shows the start time.
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"AZ b is cut off"_s);
+        VERIFY_CONTAINS(f.visibleText(), u"6 partitions have 2 of 3 replicas in sync"_s);
+        VERIFY_CONTAINS(f.visibleText(), u"Losing one more broker would block writes"_s);
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"cut off 0"_s); // The column shows the start time.
         QPushButton* heal = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text().startsWith(u"Heal AZ b"_s)) heal = button;
@@ -95,18 +96,18 @@ private slots:
         f.settle();
         f.session().catch_up();
         f.settle();
-        QTRY_VERIFY(f.visibleText().contains(u"No problems"_s));
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"No problems"_s);
         QCOMPARE(f.session().count<api::LiftFault>(), 1);
     }
     void a_fault_can_be_undone_from_the_problem_list() {
         FaultInjectionFixture f;
         f.submit(api::FreezeNode{{api::NodeKind::broker, 2}});
-        QTRY_VERIFY(f.visibleText().contains(u"Broker 2 is frozen"_s));
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"Broker 2 is frozen"_s);
         auto* undo = f.named<QPushButton>(u"undo.1"_s);
         QVERIFY(undo);
         undo->click();
         f.settle();
-        QVERIFY(f.session().faults().empty());
+        VERIFY_EMPTY(f.session().faults());
     }
     void the_faults_menu_has_every_node_az_and_link() {
         FaultInjectionFixture f;
@@ -131,7 +132,7 @@ private slots:
         QCOMPARE(f.session().count<api::KillNode>(), 0);
         QString text;
         for (QLabel* label : dialog->findChildren<QLabel*>()) text += label->text() + u'\n';
-        QVERIFY2(text.contains(u"6 partitions refuse writes"_s), qPrintable(text));
+        VERIFY_CONTAINS(text, u"6 partitions refuse writes"_s);
         QVERIFY(text.contains(u"metadata quorum is lost"_s) || text.contains(u"metadata quorum"_s));
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         f.settle();
@@ -145,7 +146,7 @@ private slots:
         f.settle();
         QAction* kill = f.fault(u"fault.kill.broker.1"_s);
         QVERIFY(!kill->isEnabled());
-        QVERIFY(kill->toolTip().contains(u"Faults can only be injected into local clusters"_s));
+        VERIFY_CONTAINS(kill->toolTip(), u"Faults can only be injected into local clusters"_s);
     }
     void what_if_previews_the_effects() {
         FaultInjectionFixture f;
@@ -158,8 +159,8 @@ private slots:
         QString text;
         for (QLabel* label : dialog->findChildren<QLabel*>()) text += label->text() + u'\n';
         QVERIFY2(text.contains(u"1 partition go"_s) || text.contains(u"1 partition"_s), qPrintable(text));
-        QVERIFY2(text.contains(u"stay available"_s), qPrintable(text));
-        QVERIFY(text.contains(u"The metadata quorum survives"_s));
+        VERIFY_CONTAINS(text, u"stay available"_s);
+        VERIFY_CONTAINS(text, u"The metadata quorum survives"_s);
         QCOMPARE(f.session().count<api::CutAz>(), 0);
         dialog->close();
     }
@@ -171,7 +172,7 @@ private slots:
         auto* band = f.window().findChild<ui::LinkBand*>();
         QVERIFY(band);
         QTRY_VERIFY(band->pills().size() == 3 && band->pills().front()->isCut());
-        QVERIFY(band->pills().front()->accessibleName().contains(u"cut"_s));
+        VERIFY_CONTAINS(band->pills().front()->accessibleName(), u"cut"_s);
         f.fault(u"fault.heal.link.a.b"_s)->trigger();
         f.settle();
         QTRY_VERIFY(!band->pills().front()->isCut());
@@ -186,7 +187,7 @@ private slots:
                 cut = history.firstNumber() + i;
         const qint64 moment = history.receivedMs(cut);
         // The next snapshot needs a later timestamp.
-        QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > moment);
+        QTRY_COMPARE_GT(QDateTime::currentMSecsSinceEpoch(), moment);
         f.submit(api::HealAz{"b"});
         f.session().catch_up();
         f.settle();
@@ -206,9 +207,9 @@ private slots:
         auto* axis = f.named<QWidget>(u"timelineAxis"_s);
         QVERIFY(axis);
         QTest::keyClick(axis, Qt::Key_Left);
-        QTRY_VERIFY(f.visibleText().contains(u"The cluster at"_s));
+        TRY_VERIFY_CONTAINS(f.visibleText(), u"The cluster at"_s);
         f.named<QPushButton>(u"backToNow"_s)->click();
-        QVERIFY(!f.visibleText().contains(u"The cluster at"_s));
+        VERIFY_NOT_CONTAINS(f.visibleText(), u"The cluster at"_s);
     }
 };
 

@@ -57,7 +57,8 @@ private slots:
         f.served = false;
         f.window().currentCluster()->run(u"cluster.start"_s);
         QTRY_VERIFY(f.window().currentCluster()->isRunning());
-        QVERIFY(!f.window().currentCluster()->isServed() && f.sessions().size() == 1);
+        QVERIFY(!f.window().currentCluster()->isServed());
+        QCOMPARE(f.sessions().size(), 1);
     }
     void a_cluster_is_remembered_once_whether_its_document_or_its_folder_was_opened() {
         support::WindowFixture f;
@@ -65,14 +66,16 @@ private slots:
         const QString document = cluster.document(), folder = cluster.dataDir();
         f.documents[folder] = cluster.layout();
         f.window().openClusters().close(cluster);
-        QVERIFY(QDir().mkpath(folder) && f.window().openDocument(folder, false));
-        QVERIFY(f.window().openClusters().recent().find(document) &&
-                !f.window().openClusters().recent().find(folder));
+        QVERIFY(QDir().mkpath(folder));
+        QVERIFY(f.window().openDocument(folder, false));
+        QVERIFY(f.window().openClusters().recent().find(document));
+        QVERIFY(!f.window().openClusters().recent().find(folder));
 
         ui::RecentClusters& recent = f.window().openClusters().recent();
         recent.remember({.document = u"/b.data"_s, .dataDir = u"/b.data"_s});
         recent.remember({.document = u"/b.riparium"_s, .dataDir = u"/b.data"_s});
-        QVERIFY(recent.find(u"/b.riparium"_s) && !recent.find(u"/b.data"_s));
+        QVERIFY(recent.find(u"/b.riparium"_s));
+        QVERIFY(!recent.find(u"/b.data"_s));
     }
     void closing_confirms_once_and_stops_the_running_cluster() {
         support::WindowFixture f;
@@ -96,7 +99,7 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         const QString promise = u"Acknowledged records stay on disk"_s;
         f.window().closeCluster(cluster);
-        QVERIFY(f.find<QLabel>("stopEffects")->text().contains(promise));
+        VERIFY_CONTAINS(f.find<QLabel>("stopEffects")->text(), promise);
         answer(f, QDialogButtonBox::RejectRole);
         QTRY_COMPARE(promptCount(), 0);
         cluster.bridge().submit(api::LosePower{});
@@ -104,8 +107,8 @@ private slots:
         QTRY_VERIFY(!f.find<QDialog>("askStop"));
         f.window().closeCluster(cluster);
         const QString shownText = f.find<QLabel>("stopEffects")->text();
-        QVERIFY(!shownText.contains(promise));
-        QVERIFY(shownText.contains(u"A power loss fault is active"_s));
+        VERIFY_NOT_CONTAINS(shownText, promise);
+        VERIFY_CONTAINS(shownText, u"A power loss fault is active"_s);
     }
     void choosing_keep_running_closes_and_stops_nothing() {
         support::WindowFixture f;
@@ -124,7 +127,7 @@ private slots:
         QVERIFY(!f.window().isVisible());
         QVERIFY(!QApplication::quitOnLastWindowClosed());
         QVERIFY(f.window().background().icon().isVisible());
-        QVERIFY(f.window().background().icon().toolTip().contains(u"orders-lab"_s));
+        VERIFY_CONTAINS(f.window().background().icon().toolTip(), u"orders-lab"_s);
         QCOMPARE(f.session().state(), api::ClusterState::running);
         emit f.window().background().icon().activated(QSystemTrayIcon::Trigger);
         QVERIFY(f.window().isVisible());
@@ -196,7 +199,7 @@ private slots:
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return false; });
         f.window().close();
-        QVERIFY(f.find<QLabel>("stopEffects")->text().contains(u"no system tray"_s));
+        VERIFY_CONTAINS(f.find<QLabel>("stopEffects")->text(), u"no system tray"_s);
         answer(f, QDialogButtonBox::ActionRole);
         QVERIFY(f.window().isMinimized());
         QVERIFY(f.window().isVisible());

@@ -66,7 +66,8 @@ private slots:
         QVERIFY(card);
         QTest::keyClick(card, Qt::Key_Space);
         const QPointer<QMenu> menu = f.find<QMenu>("canvasMenu");
-        QVERIFY(menu && menu->isVisible());
+        QVERIFY(menu);
+        QVERIFY(menu->isVisible());
         f.window().openClusters().close(cluster);
         QVERIFY(!menu);
     }
@@ -102,7 +103,7 @@ private slots:
     void the_next_success_clears_an_error() {
         support::WindowFixture f;
         QVERIFY(!f.window().openDocument(u"/tmp/broken.riparium"_s, false));
-        QVERIFY(notice(f).contains(QString::fromStdString(f.refusal)));
+        VERIFY_CONTAINS(notice(f), QString::fromStdString(f.refusal));
         f.open();
         QCOMPARE(notice(f), QString());
     }
@@ -111,13 +112,13 @@ private slots:
         ui::ClusterContext& failed = f.open();
         f.session().fail_start("127.10.1.1:9092 is taken by another program.");
         failed.run(u"cluster.start"_s);
-        QTRY_VERIFY(notice(f).contains(u"taken by another program"_s));
+        TRY_VERIFY_CONTAINS(notice(f), u"taken by another program"_s);
         ui::ClusterContext& other = f.open("dev", u"other"_s);
         QCOMPARE(notice(f), QString());
         other.run(u"cluster.start"_s);
         other.bridge().drainNow();
         failed.go(u"home"_s);
-        QVERIFY(notice(f).contains(u"taken by another program"_s));
+        VERIFY_CONTAINS(notice(f), u"taken by another program"_s);
         f.sessions().front()->fail_start({});
         failed.run(u"cluster.start"_s);
         QTRY_COMPARE(notice(f), QString());

@@ -94,7 +94,8 @@ private slots:
         ui::ConfigModel all(ConfigResource::all_brokers), one(ConfigResource::broker);
         all.setEntries(entries);
         one.setEntries(entries);
-        QVERIFY(!all.find("broker.rack").isValid() && one.find("broker.rack").isValid());
+        QVERIFY(!all.find("broker.rack").isValid());
+        QVERIFY(one.find("broker.rack").isValid());
         QCOMPARE(all.entry(all.find("num.io.threads"))->documentation,
                  std::string("Set a.<name> < 9. • One"));
     }
@@ -108,7 +109,7 @@ private slots:
         QVERIFY(edit("retention.ms", u"2 days"_s));
         QCOMPARE(model.changes().at("retention.ms"), std::optional<std::string>("172800000"));
         QVERIFY(edit("retention.ms", u"7 days"_s));
-        QVERIFY(model.changes().empty());
+        VERIFY_EMPTY(model.changes());
         QVERIFY(!edit("retention.ms", u"soon"_s));
         QVERIFY(!model.problem().isEmpty());
         QVERIFY(!edit("cleanup.policy", u"shred"_s));
@@ -119,7 +120,8 @@ private slots:
         QCOMPARE(model.find("segment.bytes", ui::ConfigModel::value).data().toString(), u"7"_s);
         QVERIFY(!model.canReset(model.find("cleanup.policy")));
         const auto back = model.inverseChanges();
-        QVERIFY(back && back->at("segment.bytes") == std::optional<std::string>("1000"));
+        QVERIFY(back);
+        QCOMPARE(back->at("segment.bytes"), std::optional<std::string>("1000"));
     }
     void keys_can_be_filtered_by_documentation_text_and_by_override() {
         ui::ConfigModel model(ConfigResource::topic);
@@ -205,7 +207,7 @@ private slots:
         QCOMPARE(sent[1].second.changes.at("retention.ms"), std::optional<std::string>("86400000"));
         rig.answer(sent[1].first, api::Done{});
         rig.respondWith({entry("retention.ms", "86400000", 5, ConfigSource::topic)});
-        QVERIFY(rig.editor.model().changes().empty());
+        VERIFY_EMPTY(rig.editor.model().changes());
         rig::button(rig.editor, u"Undo"_s)->click();
         sent = rig.sent<api::AlterConfig>();
         QCOMPARE(sent.size(), std::size_t{3});
@@ -217,11 +219,12 @@ private slots:
         rig::button(rig.editor, u"Unlimited"_s)->click();
         QCOMPARE(rig.editor.model().changes().at("retention.ms"), std::optional<std::string>("-1"));
         rig::button(rig.editor, u"Default"_s)->click();
-        QVERIFY(rig.editor.model().changes().empty());
+        VERIFY_EMPTY(rig.editor.model().changes());
         QLineEdit* line = nullptr;
         for (auto* it : rig.editor.findChildren<QLineEdit*>())
             if (it->accessibleName() == "Value"_L1) line = it;
-        QVERIFY(line && line->text() == "7 days"_L1);
+        QVERIFY(line);
+        QCOMPARE(line->text(), "7 days"_L1);
         line->selectAll();
         QTest::keyClicks(line, u"3 days"_s);
         QTest::keyClick(line, Qt::Key_Return);
@@ -260,13 +263,13 @@ private slots:
         page.show();
         page.open({u"2"_s});
         const auto requests = context.sent<api::DescribeConfig>();
-        QVERIFY(requests.back().second.owner == (ConfigResource{ConfigResource::broker, "2"}));
+        QCOMPARE(requests.back().second.owner, (ConfigResource{ConfigResource::broker, "2"}));
         context.answer(requests.back().first,
                        api::ConfigResponse{requests.back().second.owner, {entry("num.io.threads", "8", 3)}});
         ui::ConfigModel& model = page.findChildren<ui::ConfigEditor*>().back()->model();
         QVERIFY(model.setData(model.find("num.io.threads", ui::ConfigModel::value), 16, Qt::EditRole));
         page.open({});
-        QVERIFY(context.sent<api::DescribeConfig>().back().second.owner.kind == ConfigResource::all_brokers);
+        QCOMPARE(context.sent<api::DescribeConfig>().back().second.owner.kind, ConfigResource::all_brokers);
         page.open({u"2"_s});
         QCOMPARE(model.changes().size(), std::size_t{1});
     }
@@ -278,7 +281,7 @@ private slots:
         context.drain();
         ui::ConfigEditor editor(*context.cluster, {ConfigResource::broker, "2"});
         editor.show();
-        QVERIFY(context.sent<api::DescribeConfig>().empty());
+        VERIFY_EMPTY(context.sent<api::DescribeConfig>());
         bool hasLabel = false;
         for (const QLabel* label : editor.findChildren<QLabel*>())
             hasLabel = hasLabel || label->text().contains(u"Broker 2 is offline"_s);
@@ -299,7 +302,7 @@ private slots:
         ui::ConfigEditor editor(cluster, {ConfigResource::all_brokers, ""});
         editor.show();
         ui::ConfigModel& model = editor.model();
-        QTRY_VERIFY_WITH_TIMEOUT(model.rowCount() > 200, 20'000);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(model.rowCount(), 200, 20'000);
         QCOMPARE(model.find("log.retention.hours", ui::ConfigModel::meaning).data().toString(), u"7 days"_s);
         QVERIFY(model.setData(model.find("log.segment.bytes", ui::ConfigModel::value), 5, Qt::EditRole));
         const auto refused = [&] {

@@ -63,8 +63,8 @@ private slots:
         // The examples keep using their topic while it exists.
         f.session().add_topic("a-first", 1, 0);
         cluster.bridge().drainNow();
-        QVERIFY(dialog->findChild<QTabWidget*>()->widget(0)->findChild<ui::CopyField*>()->text().contains(
-            u"-t orders"_s));
+        VERIFY_CONTAINS(dialog->findChild<QTabWidget*>()->widget(0)->findChild<ui::CopyField*>()->text(),
+                        u"-t orders"_s);
     }
 };
 

@@ -2,6 +2,7 @@
 // A running cluster context with topics over a FakeSession, and input helpers for page tests.
 
 #include "rig.h"
+#include "support/checks.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QApplication>

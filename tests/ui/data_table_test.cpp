@@ -80,11 +80,11 @@ private slots:
     void a_long_name_takes_the_spare_width() {
         support::WindowFixture settings;
         TablePage little, much(u"payments.settlement.reconciliation"_s);
-        QVERIFY(little.table->columnWidth(1) > much.table->columnWidth(1));
+        QCOMPARE_GT(little.table->columnWidth(1), much.table->columnWidth(1));
         const int wanted =
             much.table->fontMetrics().horizontalAdvance(u"payments.settlement.reconciliation"_s);
-        QVERIFY(much.table->columnWidth(0) > wanted);
-        QVERIFY(much.table->columnWidth(1) >= much.table->fontMetrics().horizontalAdvance(u"Records"_s));
+        QCOMPARE_GT(much.table->columnWidth(0), wanted);
+        QCOMPARE_GE(much.table->columnWidth(1), much.table->fontMetrics().horizontalAdvance(u"Records"_s));
         // A column that the user widened keeps its width.
         much.drag(1, 40);
         const int kept = much.table->columnWidth(1);
@@ -105,10 +105,10 @@ private slots:
         page.table->resize(470, 200);
         const int narrow = page.table->columnWidth(1);
         page.setRow(u"orders"_s, u"1000000000000000"_s, u"3 B"_s);
-        QTRY_VERIFY(page.table->columnWidth(1) > narrow);
+        QTRY_COMPARE_GT(page.table->columnWidth(1), narrow);
         const int wide = page.table->columnWidth(1), last = page.table->columnWidth(2);
         page.setRow(u"orders"_s, u"1"_s, u"3 000 000 000 B"_s);
-        QTRY_VERIFY(page.table->columnWidth(2) > last);
+        QTRY_COMPARE_GT(page.table->columnWidth(2), last);
         QCOMPARE(page.table->columnWidth(1), wide);
     }
     void only_the_rows_on_screen_are_measured() {
@@ -127,7 +127,8 @@ private slots:
         for (int row = 0; row < 10'000; ++row)
             lines.push_back({QString::number(row), {{u"name"_s}, ui::countCell(row), {}}});
         page.model.set(std::move(lines));
-        QVERIFY(delegate.measured > 0 && delegate.measured < 100);
+        QCOMPARE_GT(delegate.measured, 0);
+        QCOMPARE_LT(delegate.measured, 100);
     }
 };
 

@@ -34,7 +34,7 @@ private slots:
         const FrameFixture f;
         QCOMPARE(f.dialog.windowTitle(), u"Title"_s);
         QCOMPARE(f.name->accessibleName(), u"Name"_s);
-        QVERIFY(std::ranges::count(f.dialog.findChildren<QLabel*>(), f.name, &QLabel::buddy) == 1);
+        QCOMPARE(std::ranges::count(f.dialog.findChildren<QLabel*>(), f.name, &QLabel::buddy), 1);
     }
     void an_error_appears_only_after_the_field_was_touched() {
         FrameFixture f;
@@ -44,7 +44,8 @@ private slots:
         QVERIFY(!f.name->property("invalid").toBool());
         QTest::keyClicks(f.name, u" "_s);
         QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
-        QVERIFY(f.name->property("invalid").toBool() && f.label("problem").isEmpty());
+        QVERIFY(f.name->property("invalid").toBool());
+        VERIFY_EMPTY(f.label("problem"));
         QTest::keyClicks(f.name, u"a"_s);
         QCOMPARE(f.name->accessibleDescription(), u"Any topic."_s);
         QVERIFY(f.dialog.submitButton()->isEnabled());
@@ -53,7 +54,7 @@ private slots:
         FrameFixture f;
         QTest::keyClick(f.name, Qt::Key_Return);
         QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
-        QVERIFY(f.sent<api::DeleteTopic>().empty());
+        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
     }
     void the_rule_of_a_hidden_field_does_not_apply() {
         FrameFixture f;
@@ -66,17 +67,20 @@ private slots:
         f.name->setText(u"orders"_s);
         for (int press = 0; press < 2; ++press) QTest::keyClick(f.name, Qt::Key_Return);
         QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
-        QVERIFY(f.dialog.isBusy() && !f.dialog.submitButton()->isEnabled());
+        QVERIFY(f.dialog.isBusy());
+        QVERIFY(!f.dialog.submitButton()->isEnabled());
         const int height = f.dialog.height();
         f.answer(f.sent<api::DeleteTopic>()[0].first,
                  api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
-        QVERIFY(f.dialog.isVisible() && f.label("dialogError").startsWith(u"Not so"_s));
-        QTRY_VERIFY(f.dialog.height() > height);
+        QVERIFY(f.dialog.isVisible());
+        VERIFY_STARTS_WITH(f.label("dialogError"), u"Not so"_s);
+        QTRY_COMPARE_GT(f.dialog.height(), height);
         f.name->setText(u"empty"_s);
-        QVERIFY(f.label("dialogError").isEmpty());
+        VERIFY_EMPTY(f.label("dialogError"));
         QTest::keyClick(f.name, Qt::Key_Return);
         f.answer(f.sent<api::DeleteTopic>().at(1).first, api::Done{});
-        QVERIFY(!f.dialog.isVisible() && f.dialog.result() == QDialog::Accepted);
+        QVERIFY(!f.dialog.isVisible());
+        QCOMPARE(f.dialog.result(), QDialog::Accepted);
     }
     void enter_never_triggers_a_dangerous_action() {
         FrameFixture f(ui::DialogFrame::danger);
@@ -84,7 +88,8 @@ private slots:
         QTest::keyClick(f.name, Qt::Key_Return);
         f.dialog.submitButton()->setFocus();
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Return);
-        QVERIFY(f.sent<api::DeleteTopic>().empty() && f.dialog.isVisible());
+        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
+        QVERIFY(f.dialog.isVisible());
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Space);
         QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
     }
@@ -95,7 +100,8 @@ private slots:
         QVERIFY(qobject_cast<QDialogButtonBox*>(f.dialog.focusWidget()->parent()));
         f.dialog.dismissButton()->setFocus();
         QTest::keyClick(f.dialog.dismissButton(), Qt::Key_Return);
-        QVERIFY(f.sent<api::DeleteTopic>().empty() && !f.dialog.isVisible());
+        VERIFY_EMPTY(f.sent<api::DeleteTopic>());
+        QVERIFY(!f.dialog.isVisible());
     }
     void enter_does_not_press_the_button_to_which_it_moved_the_focus() {
         FrameFixture f;
@@ -109,7 +115,8 @@ private slots:
         QPushButton* later = dialog.addButton(u"Later"_s, "later", [] {});
         later->hide();
         dialog.show();
-        QVERIFY(later->isHidden() && dialog.dismissButton()->isVisible());
+        QVERIFY(later->isHidden());
+        QVERIFY(dialog.dismissButton()->isVisible());
     }
     void a_cancelled_dialog_is_not_accepted_by_a_late_response() {
         FrameFixture f;

@@ -161,12 +161,12 @@ private slots:
                 most = std::max(most, api::lag_of(cluster->bridge().rows(), row).value_or(0));
             return most;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(lag() > 100, timeout_ms);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(lag(), 100, timeout_ms);
         const std::int32_t writer = applications.begin()->first.id;
         cluster->bridge().submit(api::ControlLoadGenerator{writer, api::LoadGeneratorAction::kill});
         auto* chip = window.findChild<ui::LoadGeneratorChip*>(u"application.%1"_s.arg(writer));
         QVERIFY(chip);
-        QTRY_VERIFY_WITH_TIMEOUT(chip->accessibleName().contains(u"killed"_s), timeout_ms);
+        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(chip->accessibleName(), u"killed"_s, timeout_ms);
     }
 };
 

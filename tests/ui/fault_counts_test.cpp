@@ -107,11 +107,9 @@ private slots:
 
         QTRY_VERIFY2(f.home().contains(u"Under-replicated %1"_s.arg(missing)), qPrintable(f.home()));
         QTRY_VERIFY2(f.home().contains(u"Brokers %1 of 3"_s.arg(online)), qPrintable(f.home()));
-        QVERIFY2(f.home().contains(ui::displayName(f.summary().verdict)), qPrintable(f.home()));
+        VERIFY_CONTAINS(f.home(), ui::displayName(f.summary().verdict));
         QCOMPARE(f.tree(), missing == 0 ? QString() : u"⚠ %1"_s.arg(missing));
-        if (online < 3)
-            QVERIFY2(f.statusLine().contains(u"%1 of 3 brokers online"_s.arg(online)),
-                     qPrintable(f.statusLine()));
+        if (online < 3) VERIFY_CONTAINS(f.statusLine(), u"%1 of 3 brokers online"_s.arg(online));
 
         f.cluster.go(u"partitions"_s);
         QTRY_COMPARE(f.chip(PartitionState::under_replicated), u"%1 under-replicated"_s.arg(missing));
@@ -152,9 +150,9 @@ private slots:
         QVERIFY(dialog);
         QCOMPARE(f.session().count<api::LosePower>(), 0);
         const QString visibleText = dialog->findChild<QLabel*>(u"undone"_s)->text();
-        QVERIFY2(visibleText.contains(u"of 9 partitions"_s) && visibleText.contains(u"lost permanently"_s) &&
-                     visibleText.contains(u"every 100 ms"_s),
-                 qPrintable(visibleText));
+        VERIFY_CONTAINS(visibleText, u"of 9 partitions"_s);
+        VERIFY_CONTAINS(visibleText, u"lost permanently"_s);
+        VERIFY_CONTAINS(visibleText, u"every 100 ms"_s);
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         QCOMPARE(f.session().count<api::LosePower>(), 1);
     }
@@ -164,7 +162,8 @@ private slots:
         QMetaObject::invokeMethod(menu, "aboutToShow", Qt::DirectConnection);
         menu->findChild<QAction*>(u"fault.disk_lose.broker.2"_s)->trigger();
         auto* dialog = f.find<ui::DialogFrame>("loseVolume");
-        QVERIFY(dialog && f.session().count<api::LoseVolume>() == 0);
+        QVERIFY(dialog);
+        QCOMPARE(f.session().count<api::LoseVolume>(), 0);
         QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
             return label->text().contains(u"without another in-sync replica: 1."_s);
         }));
@@ -179,7 +178,7 @@ private slots:
         menu->findChild<QAction*>(u"fault.kill.broker.2"_s)->trigger();
         auto* dialog = f.find<QDialog>("consequences");
         QVERIFY(dialog);
-        QVERIFY(dialog->findChild<QLabel*>(u"undone"_s)->text().contains(u"You can undo this"_s));
+        VERIFY_CONTAINS(dialog->findChild<QLabel*>(u"undone"_s)->text(), u"You can undo this"_s);
     }
     void lost_records_are_reported_until_they_are_dismissed() {
         TwoTopicFixture f;
@@ -194,14 +193,14 @@ private slots:
         };
         QTRY_VERIFY2(visibleText().contains(u"89 records were lost after acknowledgement"_s),
                      qPrintable(visibleText()));
-        QVERIFY2(visibleText().contains(u"In orders-3: 86, orders-1: 3"_s), qPrintable(visibleText()));
+        VERIFY_CONTAINS(visibleText(), u"In orders-3: 86, orders-1: 3"_s);
         QPushButton* dismiss = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text().startsWith(u"Dismiss"_s)) dismiss = button;
         QVERIFY(dismiss);
         dismiss->click();
         f.settle();
-        QTRY_VERIFY(visibleText().contains(u"No problems"_s));
+        TRY_VERIFY_CONTAINS(visibleText(), u"No problems"_s);
     }
 };
 

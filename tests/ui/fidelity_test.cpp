@@ -20,7 +20,7 @@ private slots:
         const auto& text = *page->findChild<QTextBrowser*>();
         for (const QString& word : {u"JoinGroup"_s, u"kafkajs"_s, u"min.insync.replicas"_s})
             QVERIFY2(text.toPlainText().contains(word), qPrintable(word));
-        QVERIFY(!text.toPlainText().contains(u"<!--"_s));
+        VERIFY_NOT_CONTAINS(text.toPlainText(), u"<!--"_s);
 
         QVERIFY(page->find());
         auto* words = page->findChild<QLineEdit*>();
@@ -28,7 +28,7 @@ private slots:
         const int first = text.textCursor().selectionStart();
         QCOMPARE(text.textCursor().selectedText().toLower(), u"groups"_s);
         QTest::keyClick(words, Qt::Key_Return);
-        QVERIFY(text.textCursor().selectionStart() > first);
+        QCOMPARE_GT(text.textCursor().selectionStart(), first);
         words->selectAll();
         QTest::keyClicks(words, u"kafkajs"_s);
         QCOMPARE(text.textCursor().selectedText(), u"kafkajs"_s);

@@ -60,7 +60,7 @@ private slots:
         QCOMPARE(format::relativeTime(now - 12000, now), u"12 s ago"_s);
         QCOMPARE(format::relativeTime(now - 180000, now), u"3 min ago"_s);
         QCOMPARE(format::relativeTime(now - 7200000, now), u"2 h ago"_s);
-        QVERIFY(format::relativeTime(now - 30LL * 86400000, now).startsWith(u"20"_s));
+        VERIFY_STARTS_WITH(format::relativeTime(now - 30LL * 86400000, now), u"20"_s);
     }
 };
 

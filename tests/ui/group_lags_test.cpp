@@ -34,7 +34,7 @@ private slots:
         report(cluster, 1'000, 400);
         QTRY_VERIFY(lags(cluster).find("billing"));
         QCOMPARE(lags(cluster).find("billing")->back().lag, qint64{600});
-        QVERIFY(cluster.session->submitted.empty());
+        VERIFY_EMPTY(cluster.session->submitted);
     }
     void lag_is_unchanged_without_a_new_report() {
         rig::Cluster cluster;
@@ -72,7 +72,7 @@ private slots:
         lags(cluster).update(start + 10 * ui::GroupLags::window_ms);
         const Points points = line(cluster, start);
         QCOMPARE(points.front().first, 9 * ui::GroupLags::window_ms);
-        QVERIFY(points.size() < 100);
+        QCOMPARE_LT(points.size(), 100);
         cluster.session->next.removed_groups = {{"billing"}};
         cluster.bridge->drainNow();
         lags(cluster).update(start + 11 * ui::GroupLags::window_ms);

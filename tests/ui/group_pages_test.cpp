@@ -68,7 +68,7 @@ private slots:
     void groups_are_polled_while_the_page_is_visible_and_their_lag_is_summed() {
         GroupPagesFixture rig;
         ui::GroupsPage page(*rig.cluster);
-        QVERIFY(rig.sent<api::DescribeGroups>().empty());
+        VERIFY_EMPTY(rig.sent<api::DescribeGroups>());
         page.show();
         QCOMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{1});
         rig.respondWith({busyGroup()});
@@ -126,8 +126,9 @@ private slots:
         QCOMPARE(textAt(page, u"Partitions"_s, 1, 6), u"consumer-1"_s);
         for (const QString& caption : {u"Reset offsets…"_s, u"Delete…"_s}) {
             const QPushButton* button = rig::button(page, caption);
-            QVERIFY(button && !button->isEnabled());
-            QVERIFY(button->toolTip().contains(u"1 member"_s));
+            QVERIFY(button);
+            QVERIFY(!button->isEnabled());
+            VERIFY_CONTAINS(button->toolTip(), u"1 member"_s);
         }
     }
     void a_reset_starts_from_the_selected_partitions() {
@@ -141,7 +142,7 @@ private slots:
         rig::button(page, u"Reset offsets…"_s)->click();
         rig::button(page, u"Reset offsets"_s)->click();
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
-        QVERIFY(rig.sent<api::ResetGroup>().at(0).second.offsets == wanted);
+        QCOMPARE(rig.sent<api::ResetGroup>().at(0).second.offsets, wanted);
     }
     void offsets_are_reset_as_previewed() {
         GroupPagesFixture rig;
@@ -170,7 +171,7 @@ private slots:
         const auto sent = rig.sent<api::ResetGroup>();
         QCOMPARE(sent.size(), std::size_t{1});
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 700}, {"orders", 1, 1000}};
-        QVERIFY(sent[0].second.offsets == wanted);
+        QCOMPARE(sent[0].second.offsets, wanted);
         rig.answer(sent[0].first, api::Failed{kafka::ErrorCode::unknown_member_id, "It has members."});
         QVERIFY(dialog.isVisible());
         act->click();
@@ -196,7 +197,7 @@ private slots:
         QCOMPARE(textAt(dialog, table, 1, 3), u"300"_s);
         act->click();
         const std::vector<api::GroupOffset> wanted{{"orders", 1, 300}};
-        QVERIFY(rig.sent<api::ResetGroup>()[0].second.offsets == wanted);
+        QCOMPARE(rig.sent<api::ResetGroup>()[0].second.offsets, wanted);
     }
     void time_lag_is_requested_from_the_brokers() {
         GroupPagesFixture rig;
@@ -247,7 +248,7 @@ private slots:
         rig.session->next.events.push_back({3'000, event});
         rig.drain();
         QCOMPARE(table->model()->rowCount(), 2);
-        QVERIFY(stage->accessibleName().contains(ui::format::durationMs(45'000)));
+        VERIFY_CONTAINS(stage->accessibleName(), ui::format::durationMs(45'000));
         table->setCurrentIndex(table->model()->index(1, 0));
         rig.session->next.events.push_back({4'000, event});
         rig.drain();
@@ -295,7 +296,7 @@ private slots:
         page.open({u"billing"_s});
         rig.respondWith({emptyGroup()});
         rig::button(page, u"Delete…"_s)->click();
-        QVERIFY(rig.sent<api::DeleteGroup>().empty());
+        VERIFY_EMPTY(rig.sent<api::DeleteGroup>());
         auto* dialog = page.findChild<QDialog*>();
         QVERIFY(dialog);
         rig::button(*dialog, u"Delete group"_s)->click();

@@ -60,7 +60,7 @@ private slots:
                 QVERIFY2(sectionsAt(at(QString::fromUtf8(href))) == 1, href);
             ++panes;
         }
-        QVERIFY(panes > 20);
+        QCOMPARE_GT(panes, 20);
     }
 
     void the_topics_of_dialogs_exist() {
@@ -70,7 +70,7 @@ private slots:
 
     void the_index_lists_every_file() {
         const QStringList files = QDir(at(u"."_s).file).entryList();
-        QVERIFY(files.size() > 10);
+        QCOMPARE_GT(files.size(), 10);
         for (const QString& file : files) QVERIFY2(sectionsAt(at(file)) == 1, qPrintable(file));
     }
 
@@ -94,8 +94,8 @@ private slots:
                 ++pictures;
             }
         }
-        QVERIFY(links > 50);
-        QVERIFY(pictures > 0);
+        QCOMPARE_GT(links, 50);
+        QCOMPARE_GT(pictures, 0);
     }
 
     void every_shortcut_of_the_window_is_listed() {
@@ -116,7 +116,8 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         QTest::keyClick(&f.window(), Qt::Key_F1);
         auto* guide = f.window().findChild<ui::GuideWindow*>();
-        QVERIFY(guide && guide->isVisible());
+        QVERIFY(guide);
+        QVERIFY(guide->isVisible());
         QTRY_COMPARE(textAtTop(*guide->findChild<ui::GuideBrowser*>()), u"Control access with ACLs"_s);
         QCOMPARE(guide->findChild<QTreeWidget*>()->currentItem()->text(0), u"Control access with ACLs"_s);
         QCOMPARE(f.window().navigator().current().page, u"security"_s);
@@ -154,7 +155,7 @@ private slots:
         };
         const QStringList security = anchorsOfTabs(u"security"_s, {});
         QCOMPARE(security.size(), 8);
-        QVERIFY(!security.contains(QString()));
+        VERIFY_NOT_CONTAINS(security, QString());
         QCOMPARE(anchorsOfTabs(u"topic"_s, {u"orders"_s}),
                  QStringList({u"read-records"_s, u"inspect-a-topic"_s, u"configure-a-topic"_s,
                               u"watch-the-tiers-in-the-window"_s, u"analyze-a-topic"_s}));
@@ -170,7 +171,7 @@ private slots:
         emit browser->anchorClicked(QUrl(u"records.md#read-records"_s));
         QCOMPARE(textAtTop(*browser), u"Read records"_s);
         back->click();
-        QVERIFY(guide->current() == at(u"security.md"_s));
+        QCOMPARE(guide->current(), at(u"security.md"_s));
         QCOMPARE(browser->verticalScrollBar()->value(), 900);
         guide->findChild<QToolButton*>(u"guideForward"_s)->click();
         QCOMPARE(textAtTop(*browser), u"Read records"_s);
@@ -184,7 +185,7 @@ private slots:
         const int topics = list->topLevelItemCount();
         QTest::keyClicks(search, u"OFFSETS reset"_s);
         QTest::keyClick(search, Qt::Key_Return);
-        QVERIFY(guide->current() == at(u"groups.md#reset-offsets"_s));
+        QCOMPARE(guide->current(), at(u"groups.md#reset-offsets"_s));
         QVERIFY(guide->isVisible());
         QVERIFY(!guide->findChild<ui::GuideBrowser*>()->extraSelections().isEmpty());
         QTest::keyClicks(search, u" xyzzy"_s);
@@ -207,7 +208,8 @@ private slots:
                     QCOMPARE(format.foreground().color(), ui::style::colors().accent);
                 if (!format.isImageFormat()) continue;
                 const qreal width = format.toImageFormat().width();
-                QVERIFY(width > 200 && width < browser->viewport()->width());
+                QCOMPARE_GT(width, 200);
+                QCOMPARE_LT(width, browser->viewport()->width());
                 ++pictures;
             }
             QCOMPARE(pictures, 1);

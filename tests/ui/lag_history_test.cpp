@@ -28,9 +28,9 @@ class LagHistoryTest : public QObject {
 private slots:
     void an_in_sync_replica_has_no_history() {
         rig::Cluster cluster;
-        QVERIFY(line(cluster).empty());
+        VERIFY_EMPTY(line(cluster));
         report(cluster, 0, 0);
-        QVERIFY(line(cluster).empty());
+        VERIFY_EMPTY(line(cluster));
     }
     void reports_close_in_time_are_merged() {
         rig::Cluster cluster;
@@ -52,7 +52,8 @@ private slots:
         ui::LagHistory::of(*cluster.bridge);
         for (int i = 0; i <= 130; ++i) report(cluster, 500 * i, i + 1);
         const Points points = line(cluster);
-        QVERIFY(points[0].first < 5'000 && points[1].first >= 5'000);
+        QCOMPARE_LT(points[0].first, 5'000);
+        QCOMPARE_GE(points[1].first, 5'000);
         QCOMPARE(points.back(), (std::pair<qint64, qint64>{65'000, 131}));
     }
 };

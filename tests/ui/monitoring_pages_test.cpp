@@ -75,7 +75,7 @@ private slots:
         QTRY_COMPARE(std::ranges::count(charts[0]->content().marks, u"of an earlier run"_s,
                                         &ui::TimeChart::Mark::message),
                      1);
-        QVERIFY(charts[0]->content().marks.size() > 1);
+        QCOMPARE_GT(charts[0]->content().marks.size(), 1);
         QTest::keyClick(charts[0], Qt::Key_Left);
         QCOMPARE(charts[11]->crosshair().value_or(0), charts[0]->content().from + 299);
         for (const QString& alone : {u"Broker 2"_s, QString()}) {
@@ -83,8 +83,8 @@ private slots:
             QCOMPARE(charts[0]->isolated(), alone);
         }
         QCOMPARE(ui::dashboardToCsv({charts[0]}).count('\n'), 1 + 3 * 301 - 20);
-        QVERIFY(ui::dashboardToSvg(charts).contains("Broker 2") &&
-                !QImage::fromData(ui::dashboardToPng({charts[0]})).isNull());
+        VERIFY_CONTAINS(ui::dashboardToSvg(charts), "Broker 2");
+        QVERIFY(!QImage::fromData(ui::dashboardToPng({charts[0]})).isNull());
     }
 
     void the_cloudwatch_view_uses_minutes_and_the_monitoring_level() {
@@ -92,8 +92,8 @@ private slots:
         f.boards().findChild<QCheckBox*>()->click();
         f.press("pause");
         QTRY_COMPARE(f.last<api::ReadSeries>().step_s, 60);
-        QVERIFY(f.last<api::ReadSeries>().until_s > 0);
-        QVERIFY(f.charts()[2]->content().emptyReason.contains(u"PER_TOPIC_PER_BROKER"));
+        QCOMPARE_GT(f.last<api::ReadSeries>().until_s, 0);
+        VERIFY_CONTAINS(f.charts()[2]->content().emptyReason, u"PER_TOPIC_PER_BROKER");
     }
 
     void an_edited_dashboard_is_saved_and_a_malformed_file_is_rejected() {
@@ -105,7 +105,7 @@ private slots:
         QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
         file.write(R"({"name":"b","charts":[{"metric":7}]})");
         f.boards().importBoard(file.fileName());
-        QVERIFY(f.boards().findChildren<ui::Banner*>().last()->message().contains(u"charts[0].metric"));
+        VERIFY_CONTAINS(f.boards().findChildren<ui::Banner*>().last()->message(), u"charts[0].metric");
         QCOMPARE(f.charts().size(), 13U);
     }
 
@@ -167,7 +167,7 @@ private slots:
         QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().verdict, api::Verdict::client_failing);
         banner->findChild<QPushButton*>()->click();
         support::settle(f);
-        QVERIFY(f.find<QLabel>("clientCause")->text().startsWith(u"Denied: shop may not write"));
+        VERIFY_STARTS_WITH(f.find<QLabel>("clientCause")->text(), u"Denied: shop may not write");
         f.press("showDenied");
         QVERIFY(f.find<QWidget>("refusals")->isVisible());
         f.cluster.bridge().submit(api::DeleteTopic{"restricted"});
@@ -184,7 +184,7 @@ private slots:
         QCOMPARE(model->index(1, 1).data().toString(), u"Lagging"_s);
         f.cluster.go(u"clients"_s, {u"reports"_s});
         support::settle(f);
-        QVERIFY(f.find<QLabel>("clientCause")->text().contains(u"group billing"));
+        VERIFY_CONTAINS(f.find<QLabel>("clientCause")->text(), u"group billing");
         QVERIFY(f.find<QPushButton>("showGroup")->isVisible());
         ui::InternalItems::instance().setShown(true);
         const int withInternal = model->rowCount();
@@ -195,10 +195,10 @@ private slots:
     void log_segments_clears_the_previous_partition_at_once() {
         MonitoringFixture f(u"xray"_s);
         const QAbstractItemModel* batches = f.find<ui::TableCard>("batches")->table().model();
-        QVERIFY(batches->rowCount() > 0);
+        QCOMPARE_GT(batches->rowCount(), 0);
         f.window().findChild<ui::LogSegmentsPage*>()->findChild<QSpinBox*>()->setValue(1);
         QCOMPARE(batches->rowCount(), 0);
-        QTRY_VERIFY(batches->rowCount() > 0);
+        QTRY_COMPARE_GT(batches->rowCount(), 0);
     }
 
     void a_failed_log_search_does_not_show_the_lines_of_the_previous_one() {
@@ -225,13 +225,13 @@ private slots:
         QTest::keyClick(&f.window(), Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
         ui::DataTable& table = f.find<ui::TableCard>("logs")->table();
         QTRY_COMPARE(table.model()->rowCount(), 1);
-        QVERIFY(table.model()->index(0, 0).data().toString().startsWith(u"2023-11-"_s));
+        VERIFY_STARTS_WITH(table.model()->index(0, 0).data().toString(), u"2023-11-"_s);
         log(base::log::Level::warn, "second line");
         QTRY_COMPARE(table.model()->rowCount(), 2);
         table.selectAll();
         table.copy();
-        QVERIFY(QGuiApplication::clipboard()->text().section(u'\n', 0, 0).endsWith(u"\tfirst line"_s));
-        QVERIFY(QGuiApplication::clipboard()->text().section(u'\n', 1).endsWith(u"\tsecond line"_s));
+        VERIFY_ENDS_WITH(QGuiApplication::clipboard()->text().section(u'\n', 0, 0), u"\tfirst line"_s);
+        VERIFY_ENDS_WITH(QGuiApplication::clipboard()->text().section(u'\n', 1), u"\tsecond line"_s);
         f.find<QAbstractButton>("clearLog")->click();
         QCOMPARE(table.model()->rowCount(), 0);
 
@@ -241,7 +241,8 @@ private slots:
         const ui::LogsPage* page = *std::ranges::find_if(pages, &QWidget::isVisible);
         page->findChild<QLineEdit*>()->setText(u"SECOND"_s);
         const QByteArray shown = page->findChild<ui::TableCard*>()->table().csv();
-        QVERIFY(shown.contains("second line") && !shown.contains("first line"));
+        VERIFY_CONTAINS(shown, "second line");
+        VERIFY_NOT_CONTAINS(shown, "first line");
     }
 
     void the_log_of_the_program_is_bounded_and_can_be_read_in_steps() {
@@ -294,12 +295,12 @@ private slots:
         f.select("clients", 1);
         f.press("inspectClient");
         QCOMPARE(f.last<api::StartCapture>().scope.client, "orders-producer");
-        QVERIFY(f.select("wire", 4).table().csv().contains("NOT_ENOUGH_REPLICAS"));
+        VERIFY_CONTAINS(f.select("wire", 4).table().csv(), "NOT_ENOUGH_REPLICAS");
         auto* hex = f.window().findChild<ui::HexView*>();
         QVERIFY(hex->find(base::as_bytes("A-90412")));
         emit hex->byteClicked(hex->selection().first);
         QCOMPARE(hex->parent()->findChild<QTreeWidget*>()->currentItem()->text(0), u"records"_s);
-        QVERIFY(hex->selectedText().endsWith(u"18.73}"));
+        VERIFY_ENDS_WITH(hex->selectedText(), u"18.73}");
         f.press("addRule");
         QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
         QCOMPARE(f.session().commands().back().get<api::AddRule>().rule.topic, "orders");
@@ -319,10 +320,11 @@ private slots:
         };
         submit(u"rule.add"_s, u"Drop the response"_s);
         const api::FaultRule rule = f.session().commands().back().get<api::AddRule>().rule;
-        QVERIFY(rule.close == api::FaultRule::Close::after_handling && rule.error == kafka::ErrorCode::none);
+        QCOMPARE(rule.close, api::FaultRule::Close::after_handling);
+        QCOMPARE(rule.error, kafka::ErrorCode::none);
         submit(u"topic.bad_record"_s, u"Corrupt"_s);
-        QVERIFY(f.session().commands().back().get<api::ProduceRecord>().value ==
-                std::vector<base::Byte>(3, 0xFF));
+        QCOMPARE(f.session().commands().back().get<api::ProduceRecord>().value,
+                 std::vector<base::Byte>(3, 0xFF));
         submit(u"topic.clean"_s, {});
         QCOMPARE(f.session().commands().back().get<api::CleanTopics>().topics.at(0), "orders");
     }
@@ -331,13 +333,14 @@ private slots:
         MonitoringFixture f(u"logs"_s);
         f.select("logs", 3);
         f.press("showInTimeline");
-        QTRY_VERIFY(f.window().findChild<ui::TimelinePanel*>()->pastMs() > 0);
+        QTRY_COMPARE_GT(f.window().findChild<ui::TimelinePanel*>()->pastMs(), 0);
     }
 
     void log_segments_shows_compaction_results_and_reads_the_chosen_segment() {
         MonitoringFixture f(u"xray"_s);
         const QByteArray batches = f.find<ui::TableCard>("batches")->table().csv();
-        QVERIFY(batches.contains("88 compacted away") && batches.contains("COMMIT marker"));
+        VERIFY_CONTAINS(batches, "88 compacted away");
+        VERIFY_CONTAINS(batches, "COMMIT marker");
         f.select("segments", 1);
         QCOMPARE(f.last<api::ReadLogFiles>().segment, 1400);
         QTest::keyClicks(f.find<QLineEdit>("offset"), u"1399\r"_s);

@@ -116,7 +116,7 @@ private slots:
             });
             dialogs += opened ? 1 : 0;
         }
-        QVERIFY2(dialogs >= 20, qPrintable(QString::number(dialogs)));
+        QCOMPARE_GE(dialogs, 20);
     }
     void no_page_or_dock_button_crashes() {
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));

@@ -129,7 +129,8 @@ private slots:
             });
         };
         const QJsonObject brokers = call(u"kafka:GetBootstrapBrokers"_s);
-        QVERIFY(!brokers.isEmpty() && soon([&] { return offers(arn_); }));
+        QVERIFY(!brokers.isEmpty());
+        QVERIFY(soon([&] { return offers(arn_); }));
         for (const QJsonValue addresses : brokers) QVERIFY(offers(addresses.toString()));
         QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->accessibleName(), u"orders"_s);
         QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->findChild<ui::StatusPill*>()->text(), u"Active"_s);
@@ -180,7 +181,7 @@ private slots:
         }));
         QVERIFY(press(u"credentials"_s));
         QVERIFY(soon([&] { return seen<ui::CopyField>(u"profile"_s); }));
-        QVERIFY(seen<ui::CopyField>(u"profile"_s)->text().contains(u"aws_access_key_id = ASIA"_s));
+        VERIFY_CONTAINS(seen<ui::CopyField>(u"profile"_s)->text(), u"aws_access_key_id = ASIA"_s);
         seen<QDialog>()->reject();
     }
 
@@ -275,16 +276,19 @@ private slots:
         QVERIFY(soon([&] { return !seen<QDialog>(); }));
         cluster->bridge().submit(api::ProduceRecord{.topic = "orders"});
         QVERIFY(soon([&] { return seen<QLabel>(u"pipelineProblem"_s); }));
-        QVERIFY(press(u"inspectBatch"_s) && press(u"replayBatch"_s));
+        QVERIFY(press(u"inspectBatch"_s));
+        QVERIFY(press(u"replayBatch"_s));
         QVERIFY(soon([&] { return showsText(u"The replay failed"_s); }));
-        QVERIFY(press(u"dismiss"_s) && press(u"editFunction"_s));
+        QVERIFY(press(u"dismiss"_s));
+        QVERIFY(press(u"editFunction"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"functionLocation"_s)->text() == "exit 3"_L1; }));
         seen<QLineEdit>(u"functionLocation"_s)->setText(u"true"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         const QAbstractItemModel* list = seen<ui::TableCard>(u"pipelines"_s)->table().model();
         QVERIFY(soon([&] { return list->index(0, 5).data().toString() == "1"_L1; }));
         for (const QString& pattern : {u"{\"value\": [1]}"_s, QString()}) {
-            QVERIFY(press(u"editPipeline"_s) && soon([&] { return seen<QSpinBox>(u"batchSize"_s); }));
+            QVERIFY(press(u"editPipeline"_s));
+            QVERIFY(soon([&] { return seen<QSpinBox>(u"batchSize"_s); }));
             seen<QSpinBox>(u"batchSize"_s)->stepUp();
             seen<QPlainTextEdit>(u"filters"_s)->setPlainText(pattern);
             QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
@@ -309,7 +313,8 @@ private slots:
             QJsonObject{{u"BucketARN"_s, u"arn:aws:s3:::archive"_s}};
         call(u"firehose:CreateDeliveryStream"_s, creation);
         window_->currentCluster()->go(u"pipelines"_s);
-        QVERIFY(press(u"editPipeline"_s) && soon([&] { return seen<QLineEdit>(u"prefix"_s); }));
+        QVERIFY(press(u"editPipeline"_s));
+        QVERIFY(soon([&] { return seen<QLineEdit>(u"prefix"_s); }));
         seen<QLineEdit>(u"prefix"_s)->setText(u"raw/"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon([&] { return !seen<QDialog>(); }));

@@ -116,15 +116,18 @@ private slots:
         auto* palette = f.find<QDialog>("commandPalette");
         auto* nothing = palette->findChild<QWidget*>(u"nothingFound"_s);
         auto* list = palette->findChild<QListWidget*>();
-        QVERIFY(list->isVisible() && !nothing->isVisible());
+        QVERIFY(list->isVisible());
+        QVERIFY(!nothing->isVisible());
         auto* line = palette->findChild<QLineEdit*>();
         QTest::keyClicks(line, u"zebra"_s);
-        QVERIFY(nothing->isVisible() && !list->isVisible());
-        QVERIFY(nothing->accessibleName().contains(u"zebra"_s));
+        QVERIFY(nothing->isVisible());
+        QVERIFY(!list->isVisible());
+        VERIFY_CONTAINS(nothing->accessibleName(), u"zebra"_s);
         QTest::keyClick(line, Qt::Key_Return);
         QVERIFY(palette->isVisible());
         line->clear();
-        QVERIFY(list->isVisible() && !nothing->isVisible());
+        QVERIFY(list->isVisible());
+        QVERIFY(!nothing->isVisible());
     }
     void preferences_change_the_language_while_clusters_keep_running() {
         support::WindowFixture f;
@@ -161,7 +164,7 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
         cluster.go(u"wire"_s, {u"client"_s, u"billing"_s});
-        QVERIFY(f.window().navigator().current().path.isEmpty());
+        VERIFY_EMPTY(f.window().navigator().current().path);
         auto* capture = f.find<QPushButton>("tap");
         QCOMPARE(capture->text(), u"Stop capture"_s);
         capture->click();

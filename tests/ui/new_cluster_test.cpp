@@ -59,8 +59,9 @@ private slots:
         int shown = 0;
         for (QCheckBox* option : options) {
             if (!option->isVisible() || option->accessibleDescription().isEmpty()) continue;
-            QVERIFY(std::ranges::count(option->parentWidget()->findChildren<QLabel*>(),
-                                       option->accessibleDescription(), &QLabel::text) == 1);
+            QCOMPARE(std::ranges::count(option->parentWidget()->findChildren<QLabel*>(),
+                                        option->accessibleDescription(), &QLabel::text),
+                     1);
             const api::ClusterLayout before = w.layout();
             option->click();
             QVERIFY2(w.layout() != before, qPrintable(option->text()));
@@ -85,9 +86,9 @@ private slots:
         card->setFocus();
         QTest::keyClick(card, Qt::Key_Right, Qt::ControlModifier);
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
-        QVERIFY(w.layout().azs[0].brokers.empty());
+        VERIFY_EMPTY(w.layout().azs[0].brokers);
         QVERIFY(!w.button(u"createAndStart"_s)->isEnabled());
-        QVERIFY(w.text("problem").contains(u"AZ a has no broker"_s));
+        VERIFY_CONTAINS(w.text("problem"), u"AZ a has no broker"_s);
     }
     void a_broker_that_is_dropped_on_an_az_moves_there() {
         NewClusterWizardFixture w;
@@ -95,7 +96,7 @@ private slots:
         dropped.setData(QLatin1StringView(ui::DraftColumn::mime), "1");
         auto* column = w.button(u"addBroker1"_s)->parentWidget();
         while (column != nullptr && !column->acceptDrops()) column = column->parentWidget();
-        QVERIFY(column != nullptr);
+        QCOMPARE_NE(column, nullptr);
         const QPoint middle = column->rect().center();
         QDragEnterEvent enter(middle, Qt::MoveAction, &dropped, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(column, &enter);
@@ -103,7 +104,7 @@ private slots:
         QDropEvent drop(middle, Qt::MoveAction, &dropped, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(column, &drop);
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
-        QVERIFY(w.layout().azs[0].brokers.empty());
+        VERIFY_EMPTY(w.layout().azs[0].brokers);
     }
     void a_broker_is_dragged_to_another_az_by_the_mouse() {
         if (QGuiApplication::platformName() == "offscreen"_L1)
@@ -127,19 +128,19 @@ private slots:
         later.start(0);
         QTest::mouseMove(window, from + QPoint(40, 10));
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
-        QVERIFY(w.layout().azs[0].brokers.empty());
+        VERIFY_EMPTY(w.layout().azs[0].brokers);
     }
     void a_name_is_checked_as_it_is_typed() {
         NewClusterWizardFixture w;
         w.field("name")->clear();
         QTest::keyClicks(w.field("name"), u"orders lab"_s);
-        QVERIFY(w.field("name")->accessibleDescription().contains(u"letters, digits"_s));
-        QVERIFY(w.field("name")->accessibleDescription().contains(u"not a space"_s));
-        QVERIFY(!w.text("problem").contains(u"letters, digits"_s)); // The error is shown only once.
+        VERIFY_CONTAINS(w.field("name")->accessibleDescription(), u"letters, digits"_s);
+        VERIFY_CONTAINS(w.field("name")->accessibleDescription(), u"not a space"_s);
+        VERIFY_NOT_CONTAINS(w.text("problem"), u"letters, digits"_s); // The error is shown only once.
         QVERIFY(!w.button(u"create"_s)->isEnabled());
         QVERIFY(!w.button(u"create"_s)->toolTip().isEmpty());
         w.field("name")->setText(u"orders-lab"_s);
-        QVERIFY(w.field("name")->accessibleDescription().isEmpty());
+        VERIFY_EMPTY(w.field("name")->accessibleDescription());
         QVERIFY(w.button(u"create"_s)->isEnabled());
     }
     void reducing_the_az_count_keeps_all_brokers() {
@@ -155,7 +156,7 @@ private slots:
         w.dialog->findChild<QSpinBox*>(u"storage"_s)->setValue(20);
         const QString summary =
             w.dialog->findChild<ui::FaultToleranceCard*>()->findChild<ui::ElidedLabel*>()->text();
-        QVERIFY2(summary.contains(u"3 × 20 GiB"_s), qPrintable(summary));
+        VERIFY_CONTAINS(summary, u"3 × 20 GiB"_s);
         QCOMPARE(w.layout().storage_bytes(), 60LL << 30);
     }
     void an_unwritable_folder_is_reported_and_nothing_is_created() {
@@ -163,7 +164,7 @@ private slots:
         w.field("folder")->setText(u"/dev/null/data"_s);
         emit w.field("folder")->textEdited(u"/dev/null/data"_s);
         QVERIFY(!w.button(u"createAndStart"_s)->isEnabled());
-        QVERIFY(w.field("folder")->accessibleDescription().contains(u"cannot be written"_s));
+        VERIFY_CONTAINS(w.field("folder")->accessibleDescription(), u"cannot be written"_s);
     }
     void enter_creates_and_starts() {
         NewClusterWizardFixture w;

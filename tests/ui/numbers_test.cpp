@@ -172,7 +172,7 @@ private slots:
 
     void every_page_shows_the_lag_that_the_clients_count() {
         counts_ = reference_->commandClients("pause");
-        QVERIFY(lagOf(slowGroup_) > 0);
+        QCOMPARE_GT(lagOf(slowGroup_), 0);
         for (const QString& group : groups_) {
             reference_->cluster().go(u"groups"_s);
             QTRY_COMPARE(cell(group, u"Lag"_s), lagOf(group));
@@ -230,7 +230,8 @@ private slots:
         std::optional<bool> succeeded;
         bridge.submit(api::StartMaintenance{}, &watcher,
                       [&](const api::ResponseBody& response) { succeeded = !response.is<api::Failed>(); });
-        QVERIFY(QTest::qWaitFor([&] { return succeeded.has_value(); }, long_wait_ms) && *succeeded);
+        QVERIFY(QTest::qWaitFor([&] { return succeeded.has_value(); }, long_wait_ms));
+        QVERIFY(*succeeded);
         QCOMPARE(QStringList(seen.values()).join(u", "_s), expected);
         const qint64 end = QDateTime::currentSecsSinceEpoch();
         QTRY_VERIFY(!chartedLag(slowGroup_, end).empty());

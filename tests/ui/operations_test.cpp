@@ -52,14 +52,14 @@ private slots:
         QVERIFY(!plan.moves.empty());
         QCOMPARE(plan.after.at(1), 0);
         for (const api::PlannedMove& it : plan.moves)
-            QVERIFY(std::find(it.to.begin(), it.to.end(), 1) == it.to.end());
+            QCOMPARE(std::find(it.to.begin(), it.to.end(), 1), it.to.end());
         const auto moves = plan.moves.size();
         dialog->findChild<QPushButton*>(u"move"_s)->click();
         f.settle();
         QCOMPARE(f.session().count<api::ReassignPartitions>(), 1);
         const auto& command = f.session().commands().back().get<api::ReassignPartitions>();
         QCOMPARE(command.moves.size(), moves);
-        QVERIFY(f.visibleText(dialog).contains(u"0 of %1 partitions reassigned"_s.arg(moves)));
+        VERIFY_CONTAINS(f.visibleText(dialog), u"0 of %1 partitions reassigned"_s.arg(moves));
     }
     void an_impossible_drain_is_rejected_with_a_reason() {
         OperationsFixture f("ha");
@@ -67,7 +67,7 @@ private slots:
         auto* dialog = f.find<ui::ReassignDialog>("reassign");
         auto* move = dialog->findChild<QPushButton*>(u"move"_s);
         QVERIFY(!move->isEnabled());
-        QVERIFY(move->toolTip().contains(u"Add a broker first"_s));
+        VERIFY_CONTAINS(move->toolTip(), u"Add a broker first"_s);
     }
     void the_latency_matrix_sets_a_link_both_ways() {
         OperationsFixture f("ha");
@@ -81,15 +81,15 @@ private slots:
         QCOMPARE(f.session().faults().size(), 2U);
         dialog->findChild<QPushButton*>(u"healLinks"_s)->click();
         f.settle();
-        QVERIFY(f.session().faults().empty());
+        VERIFY_EMPTY(f.session().faults());
         QCOMPARE(dialog->findChild<QSpinBox*>(u"latency.a.b"_s)->value(), 0);
     }
     void preferred_election_skips_partitions_with_their_preferred_leader() {
         OperationsFixture f("ha");
-        QVERIFY(f.disabledReason(u"cluster.elect_preferred"_s).contains(u"led by its preferred replica"_s));
+        VERIFY_CONTAINS(f.disabledReason(u"cluster.elect_preferred"_s), u"led by its preferred replica"_s);
         f.cluster.bridge().submit(api::CutAz{"b"});
         f.settle();
-        QVERIFY(f.disabledReason(u"cluster.elect_preferred"_s).isEmpty());
+        VERIFY_EMPTY(f.disabledReason(u"cluster.elect_preferred"_s));
         f.cluster.run(u"cluster.elect_preferred"_s);
         QCOMPARE(f.session().count<api::ElectLeaders>(), 1);
     }
@@ -107,14 +107,13 @@ private slots:
         row.maintenance = api::MaintenanceProgress{2, 1, 6, true};
         f.session().feed().put(row);
         f.settle();
-        QVERIFY(f.visibleText(&f.window())
-                    .contains(u"Waiting until the cluster is healthy · 1 of 6 brokers done"_s));
+        VERIFY_CONTAINS(f.visibleText(&f.window()),
+                        u"Waiting until the cluster is healthy · 1 of 6 brokers done"_s);
         row.maintenance =
             api::MaintenanceProgress{2, 1, 6, false, QDateTime::currentMSecsSinceEpoch() + 90'500};
         f.session().feed().put(row);
         f.settle();
-        QVERIFY2(f.visibleText(&f.window()).contains(u"Keeping broker 2 down for another"_s),
-                 qPrintable(f.visibleText(&f.window())));
+        VERIFY_CONTAINS(f.visibleText(&f.window()), u"Keeping broker 2 down for another"_s);
         QVERIFY(!f.disabledReason(u"maintenance.start"_s).isEmpty());
         f.cluster.run(u"maintenance.stop"_s);
         QCOMPARE(f.session().count<api::StopMaintenance>(), 1);
@@ -122,14 +121,17 @@ private slots:
     void a_broker_is_added_on_the_canvas_and_removed_in_its_menu() {
         OperationsFixture f("ha");
         auto* add = f.find<QToolButton>("addBroker.b");
-        QVERIFY(add && add->isVisible() && add->isEnabled());
+        QVERIFY(add);
+        QVERIFY(add->isVisible());
+        QVERIFY(add->isEnabled());
         QTest::mouseClick(add, Qt::LeftButton);
         QCOMPARE(f.session().commands().back().get<api::AddBroker>().az, std::string("b"));
         f.settle();
         QTRY_VERIFY(f.find<QWidget>("broker.4"));
         QTest::keyClick(f.find<QWidget>("broker.4"), Qt::Key_Space);
         auto* remove = f.find<QMenu>("canvasMenu")->findChild<QAction*>(u"broker.remove.4"_s);
-        QVERIFY(remove && remove->isEnabled());
+        QVERIFY(remove);
+        QVERIFY(remove->isEnabled());
         remove->trigger();
         auto* dialog = f.find<ui::ReassignDialog>("reassign");
         QVERIFY(dialog);
@@ -140,9 +142,10 @@ private slots:
         OperationsFixture f("ha");
         QTest::keyClick(f.find<QWidget>("broker.2"), Qt::Key_Space);
         auto* grow = f.find<QMenu>("canvasMenu")->findChild<QAction*>(u"broker.storage.2"_s);
-        QVERIFY(grow && grow->isEnabled());
-        QVERIFY(std::ranges::count(f.find<QMenu>("canvasMenu")->actions(), false, &QAction::isSeparator) <=
-                12);
+        QVERIFY(grow);
+        QVERIFY(grow->isEnabled());
+        QCOMPARE_LE(std::ranges::count(f.find<QMenu>("canvasMenu")->actions(), false, &QAction::isSeparator),
+                    12);
         grow->trigger();
         auto* dialog = f.find<ui::DialogFrame>("growStorage");
         QVERIFY(dialog);
@@ -157,15 +160,16 @@ private slots:
         support::WindowFixture f;
         f.open();
         auto* add = f.find<QToolButton>("addBroker.a");
-        QVERIFY(add && !add->isEnabled());
-        QVERIFY(add->toolTip().contains(u"start it first"_s));
+        QVERIFY(add);
+        QVERIFY(!add->isEnabled());
+        VERIFY_CONTAINS(add->toolTip(), u"start it first"_s);
     }
     void a_running_cluster_cannot_be_exported() {
         OperationsFixture f;
-        QVERIFY(f.disabledReason(u"cluster.graduate"_s).contains(u"Stop the cluster first"_s));
+        VERIFY_CONTAINS(f.disabledReason(u"cluster.graduate"_s), u"Stop the cluster first"_s);
         f.cluster.bridge().submit(api::StopCluster{});
         f.settle();
-        QVERIFY(f.disabledReason(u"cluster.graduate"_s).isEmpty());
+        VERIFY_EMPTY(f.disabledReason(u"cluster.graduate"_s));
     }
 };
 

@@ -72,9 +72,11 @@ private slots:
         QVERIFY(page.find());
         QCOMPARE(page.focusWidget(), page.filter);
         QTest::keyClicks(page.filter, u"mysql"_s);
-        QVERIFY(!page.list->table().isVisible() && !page.list->empty().isVisible());
+        QVERIFY(!page.list->table().isVisible());
+        QVERIFY(!page.list->empty().isVisible());
         QTest::keyClick(page.filter, Qt::Key_Escape);
-        QVERIFY(page.filter->text().isEmpty() && page.list->table().isVisible());
+        VERIFY_EMPTY(page.filter->text());
+        QVERIFY(page.list->table().isVisible());
     }
     void a_feature_switch_moves_only_when_the_feature_has_changed() {
         support::WindowFixture settings;

@@ -43,25 +43,26 @@ private slots:
         PaletteQueryFixture f;
         f.type(u"top"_s);
         const QPointer<QDialog> palette = f.palette;
-        QTRY_VERIFY(QApplication::activeWindow() == palette);
+        QTRY_COMPARE(QApplication::activeWindow(), palette);
         f.window().activateWindow();
         QTRY_VERIFY(!palette || !palette->isVisible());
     }
     void an_exact_title_match_ranks_first() {
         QCOMPARE(paletteRankOf(u"Create topic…"_s, u"create topic"_s), 0);
-        QVERIFY(paletteRankOf(u"Topics"_s, u"topics"_s) < paletteRankOf(u"topics-of-others"_s, u"topics"_s));
-        QVERIFY(paletteRankOf(u"Kill broker 1"_s, u"kill broker 1"_s) <
-                paletteRankOf(u"Kill broker 12"_s, u"kill broker 1"_s));
+        QCOMPARE_LT(paletteRankOf(u"Topics"_s, u"topics"_s),
+                    paletteRankOf(u"topics-of-others"_s, u"topics"_s));
+        QCOMPARE_LT(paletteRankOf(u"Kill broker 1"_s, u"kill broker 1"_s),
+                    paletteRankOf(u"Kill broker 12"_s, u"kill broker 1"_s));
     }
     void a_whole_word_match_ranks_above_a_prefix_match() {
         const QString add = u"Add a broker to AZ %1"_s;
-        QVERIFY(paletteRankOf(add.arg(u"b"_s), u"broker az b"_s) <
-                paletteRankOf(add.arg(u"a"_s), u"broker az b"_s));
-        QVERIFY(paletteRankOf(u"Cut off AZ b"_s, u"az b"_s) < paletteRankOf(add.arg(u"a"_s), u"az b"_s));
+        QCOMPARE_LT(paletteRankOf(add.arg(u"b"_s), u"broker az b"_s),
+                    paletteRankOf(add.arg(u"a"_s), u"broker az b"_s));
+        QCOMPARE_LT(paletteRankOf(u"Cut off AZ b"_s, u"az b"_s), paletteRankOf(add.arg(u"a"_s), u"az b"_s));
     }
     void every_query_word_must_match() {
         QCOMPARE(paletteRankOf(u"Kill broker 1"_s, u"kill zebra"_s), 1'000);
-        QVERIFY(paletteRankOf(u"Kill broker 1"_s, u"kill action"_s) < 1'000);
+        QCOMPARE_LT(paletteRankOf(u"Kill broker 1"_s, u"kill action"_s), 1'000);
     }
     void enter_adds_the_broker_to_the_az_that_was_typed() {
         for (const QString& typed : {u"Add a broker to AZ b"_s, u"broker az b"_s}) {
@@ -82,7 +83,7 @@ private slots:
         f.enter();
         QCOMPARE(f.session().commands().size(), before);
         QVERIFY(f.palette->isVisible());
-        QVERIFY(f.palette->findChild<QLabel*>(u"whyNot"_s)->text().contains(u"The node is down"_s));
+        VERIFY_CONTAINS(f.palette->findChild<QLabel*>(u"whyNot"_s)->text(), u"The node is down"_s);
     }
     void closes_with_its_cluster() {
         PaletteQueryFixture f;

@@ -106,14 +106,14 @@ private slots:
         QCOMPARE(chips[0].text(), u"★ 1 lead"_s);
         QCOMPARE(chips[1].kind(), ui::ReplicaChip::Kind::catching_up);
         QCOMPARE(chips[1].text(), u"2 \u22121\u202f204 · 3\u202fs"_s);
-        QVERIFY(chips[1].message().contains(u"1\u202f204 records behind"_s));
+        VERIFY_CONTAINS(chips[1].message(), u"1\u202f204 records behind"_s);
         QCOMPARE(chips[2].text(), u"3 sync"_s);
         f.session().set_lag({"orders", 3}, 2, -1, 0); // A new leader has no fetch from it yet.
         f.cluster.bridge().drainNow();
         const auto unheard = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
                                          f.cluster.bridge().brokers(), f.cluster.bridge().reach());
         QCOMPARE(unheard[1].text(), u"2 …"_s);
-        QVERIFY(unheard[1].message().contains(u"has not fetched from the leader yet"_s));
+        VERIFY_CONTAINS(unheard[1].message(), u"has not fetched from the leader yet"_s);
         f.session().set_broker_state(2, api::NodeState::fenced);
         f.cluster.bridge().drainNow();
         const auto now = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
@@ -145,7 +145,8 @@ private slots:
         clock.restart();
         matrix.grab();
         qInfo("%d of them drawn in %lld ms", matrix.drawn(), clock.elapsed());
-        QVERIFY2(matrix.drawn() > 0 && matrix.drawn() < 1'000, qPrintable(QString::number(matrix.drawn())));
+        QCOMPARE_GT(matrix.drawn(), 0);
+        QCOMPARE_LT(matrix.drawn(), 1'000);
     }
     void ten_thousand_partitions_update_under_load() {
         support::WindowFixture f;
@@ -189,10 +190,9 @@ private slots:
         QSignalSpy chosen(matrix, &ui::PartitionMatrix::partitionSelected);
         matrix->setFocus();
         QTest::keyClick(matrix, Qt::Key_Home);
-        QVERIFY2(matrix->accessibleDescription().startsWith(u"clicks-0 on broker 1"_s),
-                 qPrintable(matrix->accessibleDescription()));
+        VERIFY_STARTS_WITH(matrix->accessibleDescription(), u"clicks-0 on broker 1"_s);
         QTest::keyClick(matrix, Qt::Key_Right);
-        QVERIFY(matrix->accessibleDescription().startsWith(u"clicks-1 on broker 1"_s));
+        VERIFY_STARTS_WITH(matrix->accessibleDescription(), u"clicks-1 on broker 1"_s);
         QTest::keyClick(matrix, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"clicks-1"_s);
@@ -210,7 +210,7 @@ private slots:
             cluster.session->next.partitions.push_back(it);
         }
         cluster.bridge->drainNow();
-        QVERIFY(changed.size() > 0);
+        QCOMPARE_GT(changed.size(), 0);
         for (const auto& signal : changed) {
             const int first = signal[0].toModelIndex().column(), last = signal[1].toModelIndex().column();
             QVERIFY2(last < ui::PartitionsModel::state || first > ui::PartitionsModel::state,
@@ -229,8 +229,9 @@ private slots:
                  u"Broker 2 is fenced: its disk is full"_s);
         QCOMPARE(messageOf(api::LeaderChanged{"orders", 3, 2, -1, 7, api::LeaderChangeReason::broker_fenced}),
                  u"orders-3 has no leader: broker 2 was fenced and no other replica is in sync"_s);
-        QVERIFY(messageOf(api::LeaderChanged{"orders", 3, 2, 1, 7, api::LeaderChangeReason::broker_fenced})
-                    .endsWith(u": broker 2 was fenced"_s));
+        VERIFY_ENDS_WITH(
+            messageOf(api::LeaderChanged{"orders", 3, 2, 1, 7, api::LeaderChangeReason::broker_fenced}),
+            u": broker 2 was fenced"_s);
     }
     void thousands_of_changes_emit_one_signal() {
         rig::Cluster cluster;
@@ -261,8 +262,8 @@ private slots:
         }
         cluster.bridge->drainNow();
         QCOMPARE(model.rowCount(), 3);
-        QVERIFY(model.group(1).message().startsWith(u"28 leaders moved 2 → 1, 3"_s));
-        QVERIFY(model.group(2).message().startsWith(u"ISR of 28 partitions shrank to 2"_s));
+        VERIFY_STARTS_WITH(model.group(1).message(), u"28 leaders moved 2 → 1, 3"_s);
+        VERIFY_STARTS_WITH(model.group(2).message(), u"ISR of 28 partitions shrank to 2"_s);
         QCOMPARE(model.group(1).object(), u"28 partitions"_s);
         now += 10'000;
         event(api::LeaderChanged{"orders", 3, 3, 2, 8, api::LeaderChangeReason::preferred_election});
@@ -296,12 +297,12 @@ private slots:
         grow(0, {3, 1}, {3, 1, 2});
         QCOMPARE(model.rowCount(), 1);
         QCOMPARE(model.group(0).count, 1);
-        QVERIFY2(model.group(0).message().contains(u"2"_s), qPrintable(model.group(0).message()));
+        VERIFY_CONTAINS(model.group(0).message(), u"2"_s);
         grow(1, {3}, {3, 2});
         QCOMPARE(model.group(0).object(), u"2 partitions"_s);
-        QVERIFY(model.group(0).message().startsWith(u"ISR of 2 partitions grew:"_s));
+        VERIFY_STARTS_WITH(model.group(0).message(), u"ISR of 2 partitions grew:"_s);
         grow(1, {3, 2}, {3, 2, 1});
-        QVERIFY(model.group(0).message().startsWith(u"ISR of 2 partitions grew to 3"_s));
+        VERIFY_STARTS_WITH(model.group(0).message(), u"ISR of 2 partitions grew to 3"_s);
     }
 };
 

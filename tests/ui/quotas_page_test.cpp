@@ -80,7 +80,7 @@ private slots:
         save->click();
         const auto sent = context.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{1});
-        QVERIFY(sent[0].second.owner == billing);
+        QCOMPARE(sent[0].second.owner, billing);
         QCOMPARE(sent[0].second.changes.size(), std::size_t{1});
         QCOMPARE(sent[0].second.changes.at("producer_byte_rate"), std::optional(10e6));
         context.answer(sent[0].first, api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
@@ -93,8 +93,8 @@ private slots:
         field(dialog, u"Name"_s)->clear();
         field(dialog, u"Connections"_s)->setText(u"5"_s);
         save->click();
-        QVERIFY(context.sent<api::AlterQuota>()[1].second.owner ==
-                (api::ClientQuotaEntity{{"ip", std::nullopt}}));
+        QCOMPARE(context.sent<api::AlterQuota>()[1].second.owner,
+                 (api::ClientQuotaEntity{{"ip", std::nullopt}}));
         context.answer(context.sent<api::AlterQuota>()[1].first, api::Done{});
         QVERIFY(!dialog.isVisible());
     }
@@ -123,7 +123,7 @@ private slots:
         rig::button(rig.page, u"Undo"_s)->click();
         sent = rig.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{2});
-        QVERIFY(sent[1].second.owner == billing);
+        QCOMPARE(sent[1].second.owner, billing);
         QCOMPARE(sent[1].second.changes.at("producer_byte_rate"), std::optional(1e6));
     }
     void a_throttled_client_is_shown_with_the_broker_and_the_limit() {

@@ -23,18 +23,19 @@ private slots:
         QCOMPARE(ui::cellText(base::as_bytes(text), 3), QString::fromUtf8("é…"));
     }
     void exports_distinguish_null_text_and_binary() {
-        QVERIFY(ui::recordAsJsonLine(rig::record(0, 0, {}, "\xef\xbb\xbfhi")).contains("77u/aGk="));
+        VERIFY_CONTAINS(ui::recordAsJsonLine(rig::record(0, 0, {}, "\xef\xbb\xbfhi")), "77u/aGk=");
         auto record = rig::record(3, 7, std::nullopt, "a,\"b\"\n");
         record.headers.push_back({"trace", std::nullopt});
-        QVERIFY(ui::recordAsCsvLine(record).startsWith(
-            "3,7,1700000000007,2023-11-14T22:13:20.007Z,,null,\"a,\"\"b\"\"\n\",text,\"[{\"\""));
-        QVERIFY(ui::recordAsJsonLine(record).contains("\"key\":null"));
+        VERIFY_STARTS_WITH(
+            ui::recordAsCsvLine(record),
+            "3,7,1700000000007,2023-11-14T22:13:20.007Z,,null,\"a,\"\"b\"\"\n\",text,\"[{\"\"");
+        VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"key\":null");
         record.key = base::Buffer::of(rig::bytes("\xff"));
-        QVERIFY(ui::recordAsJsonLine(record).contains("\"keyBase64\":\"/w==\""));
-        QVERIFY(ui::recordAsCsvLine(record).contains(",/w==,base64,"));
+        VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"keyBase64\":\"/w==\"");
+        VERIFY_CONTAINS(ui::recordAsCsvLine(record), ",/w==,base64,");
         record.key = base::Buffer::of({});
-        QVERIFY(ui::recordAsJsonLine(record).contains("\"key\":\"\""));
-        QVERIFY(ui::recordAsCsvLine(record).contains(",,text,"));
+        VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"key\":\"\"");
+        VERIFY_CONTAINS(ui::recordAsCsvLine(record), ",,text,");
     }
     void hex_is_read_back_with_any_spacing() {
         QCOMPARE(*ui::parseHex(QStringLiteral("0x00 fF\n10")), rig::bytes({"\x00\xff\x10", 3}));
@@ -71,11 +72,11 @@ private slots:
         QCOMPARE(judge(QStringLiteral("..")).kind, Kind::wrong);
         QCOMPARE(judge(QStringLiteral("...")).kind, Kind::fine);
         QCOMPARE(judge(QStringLiteral("a b")).kind, Kind::wrong);
-        QVERIFY(judge(QStringLiteral("größe")).message.contains(QStringLiteral("ö")));
+        VERIFY_CONTAINS(judge(QStringLiteral("größe")).message, QStringLiteral("ö"));
         QCOMPARE(judge(QString(249, QLatin1Char('x'))).kind, Kind::fine);
-        QVERIFY(judge(QString(250, QLatin1Char('x'))).message.contains(QStringLiteral("250")));
+        VERIFY_CONTAINS(judge(QString(250, QLatin1Char('x'))).message, QStringLiteral("250"));
         QCOMPARE(judge(QStringLiteral("orders.eu")).kind, Kind::wrong);
-        QVERIFY(judge(QStringLiteral("orders_eu")).message.contains(QStringLiteral("orders.eu")));
+        VERIFY_CONTAINS(judge(QStringLiteral("orders_eu")).message, QStringLiteral("orders.eu"));
         QCOMPARE(judge(QStringLiteral("my.orders_us")).kind, Kind::warning);
     }
 };

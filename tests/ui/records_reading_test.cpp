@@ -96,14 +96,14 @@ private slots:
             {rig::record(0, 1, std::string("\0\0\0\x07", 4), std::string("\x81\xa1n\x05", 4))});
         QCOMPARE(reader.cell(0, RecordsModel::key), u"7"_s); // Detected automatically.
         QCOMPARE(reader.cell(0, RecordsModel::value), u"{\"n\":5}"_s);
-        QVERIFY(reader.tab.viewSettings().choose(TopicViewSettings::key, u"int32-le"_s).isEmpty());
+        VERIFY_EMPTY(reader.tab.viewSettings().choose(TopicViewSettings::key, u"int32-le"_s));
         QCOMPARE(reader.cell(0, RecordsModel::key), u"117440512"_s);
         QVERIFY(
             !reader.tab.viewSettings().choose(TopicViewSettings::value, u"avro:/nowhere.avsc"_s).isEmpty());
         const TopicViewSettings again(reader.context.cluster->name(), u"orders"_s);
-        QVERIFY(again.decoder(TopicViewSettings::key).format() == serde::Format::int32_le);
+        QCOMPARE(again.decoder(TopicViewSettings::key).format(), serde::Format::int32_le);
         const TopicViewSettings other(reader.context.cluster->name(), u"empty"_s);
-        QVERIFY(other.decoder(TopicViewSettings::key).format() == serde::Format::automatic);
+        QCOMPARE(other.decoder(TopicViewSettings::key).format(), serde::Format::automatic);
     }
     void a_decoding_failure_lists_the_formats_tried() {
         RecordsReadingFixture reader({rig::record(0, 1, "k", "plain")});
@@ -111,18 +111,19 @@ private slots:
         const auto* detail = reader.tab.findChild<ui::RecordDetail*>();
         QString words;
         for (const QLabel* label : detail->findChildren<QLabel*>()) words += label->text() + u'\n';
-        QVERIFY2(words.contains("Not MessagePack"_L1), qPrintable(words));
+        VERIFY_CONTAINS(words, "Not MessagePack"_L1);
     }
     void a_field_filter_is_passed_to_the_scan() {
         RecordsReadingFixture reader;
         QTest::keyClicks(reader.filter(), u"$.status==\"shipped\"&&$.total>10"_s);
         QTest::keyClick(reader.filter(), Qt::Key_Return);
         QCOMPARE(reader.scans().size(), std::size_t{2});
-        QVERIFY(reader.lastScan().where && reader.lastScan().contains.empty());
+        QVERIFY(reader.lastScan().where);
+        VERIFY_EMPTY(reader.lastScan().contains);
         serde::FilterInput parts;
         parts.value = base::as_bytes(shipped);
         QVERIFY(reader.lastScan().where->matches(parts));
-        QVERIFY(reader.tab.findChild<ui::ResultLine*>()->notice().isEmpty());
+        VERIFY_EMPTY(reader.tab.findChild<ui::ResultLine*>()->notice());
     }
     void an_invalid_filter_shows_the_position_and_starts_no_scan() {
         RecordsReadingFixture reader;
@@ -130,7 +131,7 @@ private slots:
         QTest::keyClick(reader.filter(), Qt::Key_Return);
         QCOMPARE(reader.scans().size(), std::size_t{1});
         const QString notice = reader.tab.findChild<ui::ResultLine*>()->notice();
-        QVERIFY2(notice.contains("character 10"_L1), qPrintable(notice));
+        VERIFY_CONTAINS(notice, "character 10"_L1);
         reader.filter()->setText(u"$5 off"_s); // Plain text, not a field.
         QTest::keyClick(reader.filter(), Qt::Key_Return);
         QCOMPARE(reader.lastScan().contains, std::string("$5 off"));
@@ -169,14 +170,16 @@ private slots:
         reader.tab.viewSettings().saveFilter(reader.filter()->text());
         QCOMPARE(TopicViewSettings(reader.context.cluster->name(), u"orders"_s).filters(),
                  QStringList{u"$.total > 10"_s});
-        QVERIFY(TopicViewSettings(reader.context.cluster->name(), u"empty"_s).filters().isEmpty());
+        VERIFY_EMPTY(TopicViewSettings(reader.context.cluster->name(), u"empty"_s).filters());
     }
     void isolation_and_control_record_options_apply_immediately() {
         RecordsReadingFixture reader;
-        QVERIFY(!reader.lastScan().read_committed && !reader.lastScan().control);
+        QVERIFY(!reader.lastScan().read_committed);
+        QVERIFY(!reader.lastScan().control);
         reader.tab.viewSettings().setReadOptions({true, true, true, false});
         QTRY_COMPARE(reader.scans().size(), std::size_t{2});
-        QVERIFY(reader.lastScan().read_committed && reader.lastScan().control);
+        QVERIFY(reader.lastScan().read_committed);
+        QVERIFY(reader.lastScan().control);
         QVERIFY(!reader.lastScan().mark_aborted); // read_committed returns no aborted records.
     }
     void aborted_records_and_markers_are_labelled() {
@@ -203,7 +206,8 @@ private slots:
         QTest::mouseClick(strip, Qt::LeftButton, {}, QPoint(strip->xOf(1'500'000), 5));
         const api::ScanRecords submittedRequest = reader.lastScan();
         const auto* from = std::get_if<api::FromTime>(&submittedRequest.start);
-        QVERIFY(from && std::abs(from->timestamp_ms - 1'500'000) < 5000);
+        QVERIFY(from);
+        QCOMPARE_LT(std::abs(from->timestamp_ms - 1'500'000), 5000);
     }
     void newest_opens_at_the_newest_record_also_when_the_tab_is_shown_again() {
         rig::Context context;
@@ -237,7 +241,8 @@ private slots:
         reader.tab.resize(860, 520); // Its size in a window of 1100 x 700.
         const auto* table = reader.tab.findChild<ui::DataTable*>();
         QTRY_COMPARE(table->horizontalHeader()->length(), table->viewport()->width());
-        QTRY_VERIFY(table->columnWidth(ui::RecordsModel::value) > table->columnWidth(ui::RecordsModel::key));
+        QTRY_COMPARE_GT(table->columnWidth(ui::RecordsModel::value),
+                        table->columnWidth(ui::RecordsModel::key));
     }
     void selected_records_are_sent_again_in_their_order() {
         RecordsReadingFixture reader({rig::record(0, 1, "a", "1"), rig::record(0, 2, "b", "2")});
@@ -252,13 +257,14 @@ private slots:
         QCOMPARE(records.size(), std::size_t{2});
         QCOMPARE(*records[0].key, rig::bytes("a"));
         QCOMPARE(records[0].topic, std::string("orders"));
-        QVERIFY(!records[0].partition && !records[0].timestamp_ms);
+        QVERIFY(!records[0].partition);
+        QVERIFY(!records[0].timestamp_ms);
         api::ProduceResponse done;
         done.done = done.repeat = 2;
         reader.context.answer(sent[0].first, done);
         QString words;
         for (const QLabel* label : dialog->findChildren<QLabel*>()) words += label->text() + u'\n';
-        QVERIFY2(words.contains("2 records were written"_L1), qPrintable(words));
+        VERIFY_CONTAINS(words, "2 records were written"_L1);
     }
     void a_file_is_sent_in_chunks_until_stopped() {
         const QTemporaryDir folder;

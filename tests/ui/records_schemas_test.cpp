@@ -86,7 +86,7 @@ private slots:
         showRecord(context, tab, serde::SchemaLookup::Status::not_found);
         QString words;
         for (const QLabel* label : tab.findChildren<QLabel*>()) words += label->text();
-        QVERIFY2(words.contains("The registry has no schema 7"_L1), qPrintable(words));
+        VERIFY_CONTAINS(words, "The registry has no schema 7"_L1);
     }
     void a_record_that_does_not_match_the_subject_is_marked_with_the_reason_data() {
         QTest::addColumn<QByteArray>("value");
@@ -128,7 +128,7 @@ private slots:
                  QString());
         for (const QString& text : {cell.data(Qt::ToolTipRole).toString(), labelsOf(tab)}) {
             QCOMPARE(text.contains(u"The value does not match orders-value (Avro)."_s), !reason.isEmpty());
-            QVERIFY2(text.contains(reason), qPrintable(text));
+            VERIFY_CONTAINS(text, reason);
         }
     }
     void a_decoded_csv_export_imports_as_the_original_bytes() {
@@ -167,7 +167,7 @@ private slots:
 
         edit.schemaPicker().choose({u"com.example.Payment"_s, 2});
         formFor("other", outage);
-        QVERIFY(edit.schemaProblem().endsWith(u"Connection refused."));
+        VERIFY_ENDS_WITH(edit.schemaProblem(), u"Connection refused.");
         edit.setPayload(std::vector<base::Byte>{'x'}); // A resent record keeps its bytes in any topic.
         QVERIFY(edit.isValid());
         QCOMPARE(formFor("payments", found), Form::text);
@@ -176,7 +176,7 @@ private slots:
         formFor("plain", absent); // An external registry is asked again.
         edit.show();
         const auto lookups = context.sent<api::GetSchema>().size();
-        QTRY_VERIFY_WITH_TIMEOUT(context.sent<api::GetSchema>().size() > lookups, 30'000);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(context.sent<api::GetSchema>().size(), lookups, 30'000);
     }
     void the_format_follows_a_glue_schema_that_is_named_after_the_topic() {
         rig::Context context;
@@ -212,7 +212,7 @@ private slots:
         addRegistry(context);
         QVERIFY(!edit.isValid());
         answerLookups(context, outage);
-        QVERIFY(edit.schemaProblem().endsWith(u"Connection refused."));
+        VERIFY_ENDS_WITH(edit.schemaProblem(), u"Connection refused.");
     }
     void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
         using Form = ui::PayloadEdit::Form;
@@ -282,8 +282,7 @@ private slots:
         QCOMPARE(sent.records.size(), 1U);
         QCOMPARE(base::as_text(sent.records[0].value.value()), framed);
         context.answer(id, api::ProduceResponse{.done = 1});
-        QVERIFY2(labelsOf(dialog).contains(u"The value of record 2 does not match the schema: $.n"_s),
-                 qPrintable(labelsOf(dialog)));
+        VERIFY_CONTAINS(labelsOf(dialog), u"The value of record 2 does not match the schema: $.n"_s);
     }
     void sending_many_without_the_schema_needs_a_choice_data() {
         QTest::addColumn<bool>("isRegistryDown");
@@ -299,10 +298,9 @@ private slots:
             std::vector{rig::record(0, 1, "k", "plain"), rig::record(0, 2, "k", framed)});
         dialog.show();
         answerLookups(context, isRegistryDown ? api::ResponseBody(outage) : api::ResponseBody(found));
-        QTRY_VERIFY(
-            labelsOf(dialog).contains(isRegistryDown ? u"Connection refused"_s : u"does not match"_s));
+        TRY_VERIFY_CONTAINS(labelsOf(dialog), isRegistryDown ? u"Connection refused"_s : u"does not match"_s);
         dialog.submit();
-        QVERIFY(context.sent<api::ProduceRecords>().empty());
+        VERIFY_EMPTY(context.sent<api::ProduceRecords>());
         auto* without = dialog.findChild<QCheckBox*>(u"withoutSchema"_s);
         QVERIFY(without->isVisible());
         without->click();
@@ -317,7 +315,7 @@ private slots:
                                   std::vector{rig::record(0, 1, "k", std::string("\0\0\0\0\0\0\0\5", 8))});
         dialog.show();
         answerLookups(context, found);
-        QTRY_VERIFY(labelsOf(dialog).contains(u"does not match"_s));
+        TRY_VERIFY_CONTAINS(labelsOf(dialog), u"does not match"_s);
     }
     void a_load_generator_proposes_the_subject_of_its_topic() {
         rig::Context context;

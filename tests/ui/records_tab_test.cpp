@@ -81,7 +81,7 @@ void chooseStart(QComboBox& start, const QString& text) {
     while (start.currentText() != text) {
         const int before = start.currentIndex();
         QTest::keyClick(&start, start.findText(text) > before ? Qt::Key_Down : Qt::Key_Up);
-        QVERIFY(start.currentIndex() != before);
+        QCOMPARE_NE(start.currentIndex(), before);
     }
 }
 
@@ -124,21 +124,21 @@ private slots:
 
     void a_typed_filter_applies_only_after_enter() {
         RecordsTabFixture tab;
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
         QTest::keyClicks(tab.filter(), u"customer-42"_s);
         QCOMPARE(tab.scans().size(), std::size_t{1});
-        QVERIFY(tab.line()->notice().contains("Enter"_L1));
+        VERIFY_CONTAINS(tab.line()->notice(), "Enter"_L1);
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         QCOMPARE(tab.scans().size(), std::size_t{2});
         QCOMPARE(tab.lastScan().contains, std::string("customer-42"));
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
     }
 
     void reading_from_an_offset_uses_the_requested_count() {
         RecordsTabFixture tab;
         chooseStart(*tab.start(), u"From offset"_s);
         QVERIFY(tab.offset()->hasFocus());
-        QVERIFY(tab.line()->notice().contains("offset"_L1)); // A notice explains that nothing was read yet.
+        VERIFY_CONTAINS(tab.line()->notice(), "offset"_L1); // A notice explains that nothing was read yet.
         QTest::keyClicks(tab.offset(), u"1 204"_s);
         QTest::keyClick(tab.offset(), Qt::Key_Return);
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOffset{1204}));
@@ -164,7 +164,7 @@ private slots:
         QTest::keyClicks(tab.time(), u"2023-02-29"_s); // This date does not exist.
         QTest::keyClick(tab.time(), Qt::Key_Return);
         QCOMPARE(tab.scans().size(), before);
-        QVERIFY(tab.line()->notice().contains("time"_L1));
+        VERIFY_CONTAINS(tab.line()->notice(), "time"_L1);
     }
 
     void common_time_formats_are_parsed_data() {
@@ -195,21 +195,20 @@ private slots:
         RecordsTabFixture tab;
         chooseStart(*tab.start(), u"From time"_s);
         tab.time()->setText(u"yesterday"_s);
-        QVERIFY2(tab.line()->notice().contains(u"such as 2026-11-21 10:42"_s),
-                 qPrintable(tab.line()->notice()));
+        VERIFY_CONTAINS(tab.line()->notice(), u"such as 2026-11-21 10:42"_s);
     }
 
     void new_records_are_announced_and_a_click_reads_them() {
         RecordsTabFixture tab;
         tab.grow(0, 100);
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
         tab.grow(3, 52);
         QCOMPARE(tab.line()->notice(), u"12 new records"_s);
         QTest::mouseClick(rig::button(tab.tab, u"12 new records"_s), Qt::LeftButton);
         QCOMPARE(tab.scans().size(), std::size_t{2});
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
         // Newly appended records count as newest, regardless of their timestamps.
-        QVERIFY(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}) == 1);
+        QCOMPARE(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}), 1);
     }
 
     void an_invalid_filter_never_shows_the_previous_result_as_its_own() {
@@ -218,7 +217,8 @@ private slots:
         QVERIFY(tab.shows(u"previous result"_s));
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         QCOMPARE(tab.tab.model().rowCount(), 0);
-        QVERIFY(tab.shows(u"Nothing was read"_s) && !tab.shows(u"scanned"_s));
+        QVERIFY(tab.shows(u"Nothing was read"_s));
+        QVERIFY(!tab.shows(u"scanned"_s));
         QTest::keyClicks(tab.filter(), u" 10"_s);
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         tab.finish({});
@@ -290,7 +290,7 @@ private slots:
         ui::RecordsTab again(*tab.context.cluster, u"orders"_s);
         again.read();
         QCOMPARE(tab.scans().size(), std::size_t{2});
-        QVERIFY(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}) == 1);
+        QCOMPARE(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}), 1);
     }
 
     void paging_works_forward_and_back() {
@@ -304,7 +304,7 @@ private slots:
         QCOMPARE(tab.lastScan().after, second);
         tab.finish({rig::record(0, 89, "a", "b")}, {{0, 80, -1}});
         tab.grow(3, 52); // This does not affect an older page.
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
         QTest::mouseClick(next, Qt::LeftButton);
         tab.finish({});
         QVERIFY(!next->isEnabled());
@@ -313,7 +313,7 @@ private slots:
         QCOMPARE(tab.lastScan().after, second);
         tab.finish({rig::record(0, 89, "a", "b")}, {{0, 80, -1}});
         QTest::keyClick(tab.tab.findChild<ui::DataTable*>(), Qt::Key_PageUp, Qt::AltModifier);
-        QVERIFY(tab.lastScan().after.empty());
+        VERIFY_EMPTY(tab.lastScan().after);
     }
 
     void a_key_search_matches_exact_bytes_in_every_partition() {
@@ -322,7 +322,8 @@ private slots:
         tab.finish({rig::record(2, 7, std::string("\x00\xff", 2), "v")});
         QTest::mouseClick(rig::button(tab.tab, u"Find all with this key"_s), Qt::LeftButton);
         QCOMPARE(*tab.lastScan().key, (std::vector<base::Byte>{0x00, 0xff}));
-        QVERIFY(tab.lastScan().partitions.empty() && tab.lastScan().contains.empty());
+        VERIFY_EMPTY(tab.lastScan().partitions);
+        VERIFY_EMPTY(tab.lastScan().contains);
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOldest{}));
         tab.finish({});
         for (QPushButton* chip : tab.bar()->findChildren<QPushButton*>())
@@ -344,8 +345,8 @@ private slots:
         QCOMPARE(shown(1), u"1970-01-01 00:00:00.001"_s);
         auto* table = tab.tab.findChild<ui::DataTable*>();
         const QFont font = tab.tab.model().index(1, 0).data(Qt::FontRole).value<QFont>();
-        QVERIFY(table->columnWidth(0) >= QFontMetrics(font).horizontalAdvance(shown(1)) + 16);
-        QVERIFY(ui::RecordDetail::origin(old).startsWith("1970-01-01 00:00:00.001"_L1));
+        QCOMPARE_GE(table->columnWidth(0), QFontMetrics(font).horizontalAdvance(shown(1)) + 16);
+        VERIFY_STARTS_WITH(ui::RecordDetail::origin(old), "1970-01-01 00:00:00.001"_L1);
     }
 
     void f5_reloads_records_regardless_of_focus() {
@@ -367,7 +368,7 @@ private slots:
         QCOMPARE(tab.lastScan().partitions, std::vector<std::int32_t>{3});
         QCOMPARE(tab.start()->currentText(), u"From offset"_s);
         QCOMPARE(tab.offset()->text(), u"42"_s);
-        QVERIFY(tab.line()->notice().isEmpty());
+        VERIFY_EMPTY(tab.line()->notice());
     }
 
     void send_and_its_result_are_visible_at_every_window_size_data() {
@@ -387,8 +388,8 @@ private slots:
         QTRY_VERIFY((dock = fixture.window().findChild<ui::ProduceDock*>()));
         QPushButton* send = rig::button(*dock, u"Send   Ctrl+Enter"_s);
         QTRY_VERIFY(isWidgetFullyVisible(*send));
-        QTRY_VERIFY(dock->findChildren<QPlainTextEdit*>().last()->visibleRegion().boundingRect().height() >
-                    40);
+        QTRY_COMPARE_GT(dock->findChildren<QPlainTextEdit*>().last()->visibleRegion().boundingRect().height(),
+                        40);
         QTest::mouseClick(send, Qt::LeftButton);
         cluster.bridge().drainNow();
         const auto result = [&]() -> QLabel* {

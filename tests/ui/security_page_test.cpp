@@ -99,7 +99,7 @@ private slots:
             QVERIFY2(!button->isEnabled() && !button->toolTip().isEmpty(), name);
         }
         QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isEnabled());
-        QVERIFY(rig.session->submitted.empty());
+        VERIFY_EMPTY(rig.session->submitted);
         QCOMPARE(tabs->count(), 8);
     }
     void the_access_tab_shows_unknown_and_then_a_bypass() {
@@ -133,12 +133,14 @@ private slots:
         const auto sent = rig.sent<api::SwitchListeners>();
         QCOMPARE(sent.size(), std::size_t{1});
         const api::ListenerPlan wanted = sent[0].second.plan;
-        QVERIFY(wanted.scram && wanted.in_cluster_tls && !wanted.plaintext);
+        QVERIFY(wanted.scram);
+        QVERIFY(wanted.in_cluster_tls);
+        QVERIFY(!wanted.plaintext);
         QVERIFY(!apply->isEnabled());
         rig.setPlan(wanted);
         rig.answer(sent[0].first, api::Done{});
         rig::button(tab, u"Revert"_s)->click();
-        QVERIFY(rig.sent<api::SwitchListeners>()[1].second.plan == api::ListenerPlan{});
+        QCOMPARE(rig.sent<api::SwitchListeners>()[1].second.plan, api::ListenerPlan{});
     }
     void each_listener_shows_whether_it_listens_or_is_about_to_change() {
         SecurityPageFixture rig;
@@ -161,7 +163,7 @@ private slots:
         rig.drain();
         ui::ConnectDialog dialog(*rig.cluster, {api::ListenerKind::scram, u"alice"_s, {}});
         for (const auto* field : dialog.findChildren<ui::CopyField*>())
-            QVERIFY2(!field->text().contains(u"9092"), qPrintable(field->text()));
+            VERIFY_NOT_CONTAINS(field->text(), u"9092");
     }
     void a_user_with_access_to_one_topic_is_added_in_five_clicks_from_the_overview() {
         support::WindowFixture f;
@@ -170,7 +172,9 @@ private slots:
         support::settle(f);
         int clicks = 0;
         const auto click = [&](QWidget* widget, const QRect& part = {}) {
-            QVERIFY(widget && widget->isVisible() && widget->isEnabled());
+            QVERIFY(widget);
+            QVERIFY(widget->isVisible());
+            QVERIFY(widget->isEnabled());
             QTest::mouseClick(widget, Qt::LeftButton, {}, part.isNull() ? QPoint() : part.center());
             ++clicks;
             support::settle(f);
@@ -188,7 +192,7 @@ private slots:
         QTest::keyClicks(dialog->focusWidget(), u"payments"_s);
         QVERIFY(showsText(*dialog, u"There is no ACL for topic payments"_s));
         click(dialog->submitButton());
-        QVERIFY(clicks <= 5);
+        QCOMPARE_LE(clicks, 5);
         QTRY_VERIFY((support::settle(f), showsText(f.window(), u"carol can log in now"_s)));
         QStringList added;
         for (const api::Command& command : f.session().commands())
@@ -207,9 +211,10 @@ private slots:
         dialog.submit();
         rig.answer(rig.sent<api::SetUser>().at(0).first, api::Done{});
         const auto [request, command] = rig.sent<api::AddAcls>().at(0);
-        QVERIFY(command.acls == ui::aclsFor({ui::ClientRole::produce, "User:alice", "orders"}));
+        QCOMPARE(command.acls, ui::aclsFor({ui::ClientRole::produce, "User:alice", "orders"}));
         rig.answer(request, api::Failed{});
-        QVERIFY(dialog.isVisible() && showsText(dialog, u"The user was added, but not its ACLs"_s));
+        QVERIFY(dialog.isVisible());
+        QVERIFY(showsText(dialog, u"The user was added, but not its ACLs"_s));
     }
     void without_msk_rules_any_settings_with_a_listener_are_allowed() {
         SecurityPageFixture rig;
@@ -248,7 +253,8 @@ private slots:
         rig.drain();
         ui::ListenersTab tab(*rig.cluster);
         tab.show();
-        QVERIFY(showsText(tab, u"published ports"_s) && !showsText(tab, u"cannot connect to 127.x"_s));
+        QVERIFY(showsText(tab, u"published ports"_s));
+        QVERIFY(!showsText(tab, u"cannot connect to 127.x"_s));
     }
     void the_network_tab_lists_the_rules_of_security_groups() {
         SecurityPageFixture rig;
@@ -258,7 +264,8 @@ private slots:
         rig.drain();
         ui::NetworkTab tab(*rig.cluster);
         tab.show();
-        QVERIFY(showsText(tab, u"sg-2:9098"_s) && !showsText(tab, u"All addresses can connect"_s));
+        QVERIFY(showsText(tab, u"sg-2:9098"_s));
+        QVERIFY(!showsText(tab, u"All addresses can connect"_s));
     }
     void a_network_rule_is_appended_and_a_typo_is_reported_in_the_dialog() {
         SecurityPageFixture rig;
@@ -271,9 +278,10 @@ private slots:
         named<QLineEdit>(*dialog, u"Ports"_s)->setText(u"9096"_s);
         rig::button(*dialog, u"Add rule"_s)->click();
         const auto [request_id, command] = rig.sent<api::SetNetworkRules>().at(0);
-        QVERIFY(*command.rules == std::vector<std::string>({"127.0.0.1", "127.1.0.0/33:9096"}));
+        QCOMPARE(*command.rules, std::vector<std::string>({"127.0.0.1", "127.1.0.0/33:9096"}));
         rig.answer(request_id, api::Failed{kafka::ErrorCode::invalid_request, "33 is too many bits"});
-        QVERIFY(dialog->isVisible() && showsText(*dialog, u"too many bits"_s));
+        QVERIFY(dialog->isVisible());
+        QVERIFY(showsText(*dialog, u"too many bits"_s));
     }
     void nothing_is_encrypted_before_the_keyring_has_the_master_key() {
         SecurityPageFixture rig;
@@ -288,12 +296,14 @@ private slots:
             rig::button(*tab.findChildren<QDialog*>().last(), u"Encrypt"_s)->click();
         };
         encrypt();
-        QVERIFY(rig.session->submitted.empty() && showsText(tab, u"Nothing was encrypted"_s));
+        VERIFY_EMPTY(rig.session->submitted);
+        QVERIFY(showsText(tab, u"Nothing was encrypted"_s));
         failure.clear();
         encrypt();
         rig.answer(rig.sent<api::StopCluster>().at(0).first, api::Done{});
         const auto [request_id, key] = rig.sent<api::UseMasterKey>().at(0);
-        QVERIFY(kept.size() == 64 && key.secret == kept.toStdString());
+        QCOMPARE(kept.size(), 64);
+        QCOMPARE(key.secret, kept.toStdString());
         rig.answer(request_id, api::Done{});
         QCOMPARE(rig.sent<api::StartCluster>().size(), std::size_t{1});
     }
@@ -307,7 +317,8 @@ private slots:
         rig.cluster->start();
         QCOMPARE(rig.sent<api::UseMasterKey>().at(0).second.secret, std::string("of entry"));
         rig.answer(rig.sent<api::UseMasterKey>().at(0).first, api::Failed{});
-        QVERIFY(locked.size() == 1 && rig.sent<api::StartCluster>().empty());
+        QCOMPARE(locked.size(), 1);
+        VERIFY_EMPTY(rig.sent<api::StartCluster>());
         rig.cluster->start();
         rig.answer(rig.sent<api::UseMasterKey>().at(1).first, api::Done{});
         QCOMPARE(rig.sent<api::StartCluster>().size(), std::size_t{1});
@@ -332,7 +343,8 @@ private slots:
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
         dialog.show();
         rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{{{"alice", {}}}});
-        QVERIFY(!rig::button(dialog, u"Add user"_s)->isEnabled() && showsText(dialog, u"already"_s));
+        QVERIFY(!rig::button(dialog, u"Add user"_s)->isEnabled());
+        QVERIFY(showsText(dialog, u"already"_s));
     }
     void a_topic_with_concurrently_added_acls_is_not_shown_as_unrestricted() {
         SecurityPageFixture rig;
@@ -368,15 +380,16 @@ private slots:
             if (!box->isChecked()) box->click();
         rig::button(dialog, u"Add ACLs"_s)->click();
         const auto added = rig.sent<api::AddAcls>().at(0).second.acls;
-        QVERIFY(added.size() == 1 && added[0].resource.pattern == api::PatternKind::prefixed);
+        QCOMPARE(added.size(), 1);
+        QCOMPARE(added[0].resource.pattern, api::PatternKind::prefixed);
     }
     void a_user_is_added_with_a_password_that_is_hard_to_guess() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
         dialog.show();
-        QVERIFY(ui::strengthOf(dialog.password()) == ui::Strength::strong);
-        QVERIFY(ui::makePassword() != ui::makePassword());
-        QVERIFY(ui::strengthOf(u"aaaaaaaaaaaaaaaaaaaaaaaa"_s) == ui::Strength::weak);
+        QCOMPARE(ui::strengthOf(dialog.password()), ui::Strength::strong);
+        QCOMPARE_NE(ui::makePassword(), ui::makePassword());
+        QCOMPARE(ui::strengthOf(u"aaaaaaaaaaaaaaaaaaaaaaaa"_s), ui::Strength::weak);
         rig::button(dialog, u"Add user"_s)->click();
         const auto sent = rig.sent<api::SetUser>();
         QCOMPARE(sent.size(), std::size_t{1});
@@ -417,8 +430,8 @@ private slots:
         QCOMPARE(producer.size(), std::size_t{4});
         const auto consumer = ui::aclsFor({ui::ClientRole::consume, "User:a", "orders", true, "g", {}, {}});
         QCOMPARE(consumer.size(), std::size_t{3});
-        QVERIFY(consumer[0].resource.pattern == api::PatternKind::prefixed);
-        QVERIFY(consumer[2].resource.kind == api::ResourceKind::group);
+        QCOMPARE(consumer[0].resource.pattern, api::PatternKind::prefixed);
+        QCOMPARE(consumer[2].resource.kind, api::ResourceKind::group);
         const auto missing = ui::aclsToAllow(refusal(api::RefusalCause::acl_missing));
         QCOMPARE(missing.size(), std::size_t{1});
         QCOMPARE(ui::aclText(missing[0]), u"alice may write to topic orders"_s);
@@ -487,7 +500,8 @@ private slots:
 
         auto* deny = named<QCheckBox>(tab, u"denyByDefault"_s);
         deny->click();
-        QVERIFY(!deny->isChecked() && rig.sent<api::AlterConfig>().empty());
+        QVERIFY(!deny->isChecked());
+        VERIFY_EMPTY(rig.sent<api::AlterConfig>());
         rig::button(*tab.findChild<QDialog*>(), u"Apply and restart"_s)->click();
         const auto [request_id, change] = rig.sent<api::AlterConfig>().at(0);
         QCOMPARE(change.owner.kind, api::ConfigResource::all_brokers);
@@ -495,7 +509,8 @@ private slots:
         QVERIFY(!deny->isEnabled());
         rig.next().open_without_acl = false;
         rig.answer(request_id, api::Done{});
-        QVERIFY(deny->isChecked() && deny->isEnabled());
+        QVERIFY(deny->isChecked());
+        QVERIFY(deny->isEnabled());
         answerMatrix(false);
         QCOMPARE(matrix->index(1, 2).data().toString(), u"denied by default"_s);
     }
@@ -511,7 +526,7 @@ private slots:
         test.show();
         test.runCheck({"User:alice", "127.0.0.1", api::Operation::write, orders});
         const auto sent = rig.sent<api::CheckAccess>();
-        QVERIFY(sent.back().second.queries.front().operation == api::Operation::write);
+        QCOMPARE(sent.back().second.queries.front().operation, api::Operation::write);
         api::Acl denies{orders, "User:*", "*", api::Operation::write, false};
         rig.answer(sent.back().first, api::AccessResponse{{{false, api::AccessReason::acl, denies}}});
         QCOMPARE(test.findChild<QLabel*>(u"verdict"_s)->text(),
@@ -520,7 +535,7 @@ private slots:
     void a_denial_takes_one_line() {
         api::AccessRefused denial = refusal(api::RefusalCause::policy_missing);
         denial.detail = "group/a\nb";
-        QVERIFY(ui::denialMessage(denial).contains(u"group/a b"_s));
+        VERIFY_CONTAINS(ui::denialMessage(denial), u"group/a b"_s);
     }
     void every_denial_has_a_cause_and_a_remedy() {
         for (int cause = 0; cause <= int(api::RefusalCause::security_group); ++cause) {
@@ -544,8 +559,8 @@ private slots:
         rig.drain();
         for (const QString& name : {u"shop"_s, u"billing"_s}) {
             page.open({u"refusals"_s, name});
-            QVERIFY(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key().startsWith(
-                name));
+            VERIFY_STARTS_WITH(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key(),
+                               name);
         }
     }
     void repeated_denials_are_merged_into_one_row_with_a_fix() {

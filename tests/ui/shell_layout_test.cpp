@@ -63,7 +63,7 @@ private slots:
         row.capabilities.local_cluster = false;
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
-        QVERIFY(f.list().pages().contains(u"topics"_s));
+        VERIFY_CONTAINS(f.list().pages(), u"topics"_s);
         QVERIFY(f.row(u"AWS"_s)->isHidden());
         // The entry stays for its other tabs.
         emit f.list().itemClicked(f.row(u"Clients"_s), 0);
@@ -74,15 +74,16 @@ private slots:
         ShellLayout f;
         f.window().resize(1100, 700);
         support::settle(f);
-        QVERIFY(f.list().pages().size() <= 16);
-        QVERIFY(f.list().viewport()->rect().contains(f.list().visualItemRect(f.row(u"AWS account"_s))));
+        QCOMPARE_LE(f.list().pages().size(), 16);
+        VERIFY_CONTAINS(f.list().viewport()->rect(), f.list().visualItemRect(f.row(u"AWS account"_s)));
     }
     void related_pages_are_tabs_that_work_by_keyboard() {
         ShellLayout f;
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         auto* tabs = f.find<QTabBar>("pageTabs");
         f.cluster.go(u"quotas"_s);
-        QVERIFY(tabs->isVisible() && f.row(u"Clients"_s)->isSelected());
+        QVERIFY(tabs->isVisible());
+        QVERIFY(f.row(u"Clients"_s)->isSelected());
         f.press(Qt::Key_F6, Qt::ControlModifier);
         QCOMPARE(f.location().page, u"wire"_s);
         tabs->setFocus();
@@ -136,7 +137,8 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
         auto* menu = f.find<QMenu>("clusterSwitcherMenu");
-        QVERIFY(menu && menu->actions().contains(f.find<QAction>("cluster.new")));
+        QVERIFY(menu);
+        VERIFY_CONTAINS(menu->actions(), f.find<QAction>("cluster.new"));
         QTest::keyClick(menu, Qt::Key_Down);
         QTest::keyClick(menu, Qt::Key_Return);
         QCOMPARE(f.window().currentCluster(), &f.cluster);
@@ -148,7 +150,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
         auto* menu = f.find<QMenu>("clusterSwitcherMenu");
-        QVERIFY(std::ranges::count(menu->actions(), false, &QAction::isSeparator) <= 12);
+        QCOMPARE_LE(std::ranges::count(menu->actions(), false, &QAction::isSeparator), 12);
         menu->close();
     }
     void the_sidebar_works_by_keyboard_and_remembers_collapsed_sections() {
@@ -161,7 +163,7 @@ private slots:
         f.press(Qt::Key_F6);
         QVERIFY(f.list().hasFocus());
         f.press(Qt::Key_Down);
-        QVERIFY(f.location().page != "topics"_L1);
+        QCOMPARE_NE(f.location().page, "topics"_L1);
         QVERIFY(f.list().hasFocus());
         f.press(Qt::Key_Up);
         f.press(Qt::Key_Return);
@@ -176,16 +178,17 @@ private slots:
         f.renewWindow();
         QVERIFY(!f.row(u"Data"_s)->isExpanded());
         f.cluster.go(u"topic"_s, {u"orders"_s});
-        QVERIFY(f.row(u"Data"_s)->isExpanded() && f.row(u"Topics"_s)->isSelected());
+        QVERIFY(f.row(u"Data"_s)->isExpanded());
+        QVERIFY(f.row(u"Topics"_s)->isSelected());
     }
     void the_panel_collapses_to_its_tabs_and_remembers_its_state() {
         ShellLayout f;
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         const int collapsed = f.window().panel().height();
-        QVERIFY(collapsed < 3 * f.window().fontMetrics().height());
+        QCOMPARE_LT(collapsed, 3 * f.window().fontMetrics().height());
         auto* tabs = f.find<QTabBar>("panelTabs");
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
-        QTRY_VERIFY(f.window().panel().height() > 4 * collapsed);
+        QTRY_COMPARE_GT(f.window().panel().height(), 4 * collapsed);
         f.renewWindow();
         QVERIFY(f.window().panel().isExpanded());
         QCOMPARE(f.window().panel().currentPane(), u"timeline"_s);
@@ -213,7 +216,8 @@ private slots:
         f.cluster.run(u"produce.show"_s);
         support::settle(f);
         const auto* value = qobject_cast<QPlainTextEdit*>(f.window().focusWidget());
-        QVERIFY(value && value->accessibleName() == "Value"_L1);
+        QVERIFY(value);
+        QCOMPARE(value->accessibleName(), "Value"_L1);
         QCOMPARE_GE(value->viewport()->visibleRegion().boundingRect().height(),
                     5 * value->fontMetrics().lineSpacing());
     }
@@ -222,7 +226,7 @@ private slots:
         f.window().resize(1100, 700);
         f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
         auto* table = f.window().findChild<ui::RecordsTab*>()->findChild<ui::DataTable*>();
-        QTRY_VERIFY(table->model()->rowCount() >= 10);
+        QTRY_COMPARE_GE(table->model()->rowCount(), 10);
         const auto visibleRows = [table] {
             return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
         };
@@ -232,7 +236,7 @@ private slots:
                 f.window().panel().reveal(tab);
                 support::settle(f);
                 QCOMPARE(f.window().size(), QSize(1100, 700));
-                QVERIFY(f.window().panel().height() >= 160);
+                QCOMPARE_GE(f.window().panel().height(), 160);
                 QTRY_VERIFY2(visibleRows() >= 10, qPrintable(u"%1: %2 rows"_s.arg(tab).arg(visibleRows())));
             }
     }
@@ -240,7 +244,8 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();
         const QString link = f.dir().filePath(u"link"_s);
-        QVERIFY(QDir().mkpath(cluster.dataDir()) && QFile::link(cluster.dataDir(), link));
+        QVERIFY(QDir().mkpath(cluster.dataDir()));
+        QVERIFY(QFile::link(cluster.dataDir(), link));
         for (const QString& path : QStringList{cluster.dataDir(), link}) {
             f.documents[path] = cluster.layout();
             QCOMPARE(f.window().openClusters().open(path), &cluster);

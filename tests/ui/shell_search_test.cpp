@@ -121,11 +121,13 @@ private slots:
         ShellSearch f;
         f.choose(u"acl"_s);
         auto* tabs = qobject_cast<QTabBar*>(f.window().focusWidget());
-        QVERIFY(tabs && f.window().pageArea()->isAncestorOf(tabs));
+        QVERIFY(tabs);
+        QVERIFY(f.window().pageArea()->isAncestorOf(tabs));
         const int acls = tabs->currentIndex();
         tabs->setCurrentIndex(0);
         f.choose(u"acl"_s);
-        QVERIFY(acls > 0 && tabs->currentIndex() == acls);
+        QCOMPARE_GT(acls, 0);
+        QCOMPARE(tabs->currentIndex(), acls);
     }
 };
 

@@ -62,8 +62,10 @@ private slots:
         QTRY_VERIFY(!f.window().isVisible());
         QVERIFY(!f.cluster(f.running)->isActive());
         f.restart();
-        QVERIFY(f.cluster(f.running) && f.cluster(f.running)->isRunning());
-        QVERIFY(f.cluster(f.idle) && !f.cluster(f.idle)->isActive());
+        QVERIFY(f.cluster(f.running));
+        QVERIFY(f.cluster(f.running)->isRunning());
+        QVERIFY(f.cluster(f.idle));
+        QVERIFY(!f.cluster(f.idle)->isActive());
         QCOMPARE(f.window().navigator().current(), (ui::Location{f.running, u"security"_s, {u"users"_s}}));
     }
     void the_session_is_stored_without_a_clean_exit() {
@@ -78,7 +80,8 @@ private slots:
         QTRY_VERIFY(!f.cluster(f.running)->isActive());
         f.window().openClusters().close(*f.cluster(f.idle));
         f.restart();
-        QVERIFY(f.cluster(f.running) && !f.cluster(f.running)->isActive());
+        QVERIFY(f.cluster(f.running));
+        QVERIFY(!f.cluster(f.running)->isActive());
         QVERIFY(!f.cluster(f.idle));
     }
     void a_cluster_that_fails_to_open_is_reported_once_and_blocks_no_other() {
@@ -93,7 +96,8 @@ private slots:
         QCOMPARE(f.window().navigator().current(), (ui::Location{f.idle, u"home"_s, {}}));
         QVERIFY(isReported());
         f.restart();
-        QVERIFY(f.cluster(f.idle) && !isReported());
+        QVERIFY(f.cluster(f.idle));
+        QVERIFY(!isReported());
     }
     void a_crash_while_restoring_is_not_repeated() {
         RecordedSession f;
@@ -104,8 +108,8 @@ private slots:
         f.restart();
         QCOMPARE(storedWhileOpening, QStringList{f.idle});
         // The running state and the page are saved only after they were restored without a crash.
-        QVERIFY(storedList("session/running").isEmpty());
-        QVERIFY(QSettings().value("session/page"_L1).toString().isEmpty());
+        VERIFY_EMPTY(storedList("session/running"));
+        VERIFY_EMPTY(QSettings().value("session/page"_L1).toString());
         QTRY_COMPARE(storedList("session/running"), QStringList{f.running});
     }
     void a_second_window_does_not_take_over_the_session() {
@@ -155,7 +159,7 @@ private slots:
         QCOMPARE(value()->form(), ui::PayloadEdit::Form::hex);
         QCOMPARE(produce()->command().headers.size(), std::size_t{1});
         QTRY_VERIFY(!config().isEmpty());
-        QVERIFY((config().changes() == ui::ConfigModel::Changes{{"retention.ms", "1234"}}));
+        QCOMPARE(config().changes(), (ui::ConfigModel::Changes{{"retention.ms", "1234"}}));
         QTRY_VERIFY(dialog && dialog->isVisible());
         cluster.go(u"identities"_s);
         QTRY_COMPARE(policy()->toPlainText(), u"{ unfinished"_s);

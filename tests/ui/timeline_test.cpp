@@ -73,16 +73,16 @@ private slots:
         for (QTableView* table : f.window().findChildren<QTableView*>()) {
             if (!table->isVisible() || table->accessibleName() != u"Events"_s) continue;
             ++seen;
-            QVERIFY(table->model()->rowCount() > 0);
+            QCOMPARE_GT(table->model()->rowCount(), 0);
             const int time = ui::TimelineModel::time;
             const QString shownText = table->model()->index(0, time).data().toString();
-            QVERIFY(shownText.contains(u'.'));
+            VERIFY_CONTAINS(shownText, u'.');
             QCOMPARE(shownText.startsWith(begun.toString(u"yyyy-MM-dd"_s)), days > 0);
             const int wanted = table->sizeHintForIndex(table->model()->index(0, time)).width();
             QVERIFY2(table->columnWidth(time) > wanted,
                      qPrintable(u"%1 of %2"_s.arg(table->columnWidth(time)).arg(wanted)));
         }
-        QVERIFY(seen > 0);
+        QCOMPARE_GT(seen, 0);
     }
     void the_timeline_has_an_empty_state() {
         rig::Context context;
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(f.window().focusWidget()->objectName(), u"timelineFilter"_s);
         const int usual = f.window().panel().height();
         f.find<QAbstractButton>("timelineDetails")->click();
-        QTRY_VERIFY(f.window().panel().height() > 2 * usual);
+        QTRY_COMPARE_GT(f.window().panel().height(), 2 * usual);
         QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
         cluster.go(u"topics"_s);
         QTRY_COMPARE(f.window().panel().height(), usual);

@@ -57,7 +57,7 @@ class TopicAnalysisTest : public QObject {
 private slots:
     void it_reads_only_on_demand_and_shows_progress_and_then_the_figures() {
         AnalysisFixture f;
-        QVERIFY(f.context.sent<api::AnalyzeTopic>().empty());
+        VERIFY_EMPTY(f.context.sent<api::AnalyzeTopic>());
         f.press(u"Analyze"_s);
         f.answer(threeRecordAnalysis(false));
         QCOMPARE(f.tab.findChild<QProgressBar*>(QString(), Qt::FindDirectChildrenOnly)->value(), 250);
@@ -68,9 +68,10 @@ private slots:
         for (const QString& expected :
              {u"By partition=0: 2, 1: 1\n"_s, u"Value size=min: 1, p50: 1, p90: 5"_s,
               u"Key size=min: 3, p50: 8"_s, u"not counted: 4"_s})
-            QVERIFY2(f.text().contains(expected), qPrintable(f.text()));
-        QVERIFY(!f.text().contains(u"cover only"_s) && !f.text().contains(u"≈"_s));
-        QVERIFY(f.tab.findChild<ui::TableCard*>()->table().csv().contains("\r\n<b>alice,2,"));
+            VERIFY_CONTAINS(f.text(), expected);
+        VERIFY_NOT_CONTAINS(f.text(), u"cover only"_s);
+        VERIFY_NOT_CONTAINS(f.text(), u"≈"_s);
+        VERIFY_CONTAINS(f.tab.findChild<ui::TableCard*>()->table().csv(), "\r\n<b>alice,2,");
     }
     void cancel_shows_the_partial_figures_as_such() {
         AnalysisFixture f;
@@ -81,7 +82,7 @@ private slots:
         api::AnalysisResponse last = threeRecordAnalysis(true);
         last.cancelled = true;
         f.answer(last);
-        QVERIFY2(f.text().contains(u"cover only the records that were read"_s), qPrintable(f.text()));
+        VERIFY_CONTAINS(f.text(), u"cover only the records that were read"_s);
     }
     void estimates_say_so() {
         AnalysisFixture f;
@@ -91,17 +92,18 @@ private slots:
         last.statistics.hot_key_error = 1;
         last.statistics.values.percentiles.assign(api::size_quantiles.size(), 2048);
         f.answer(last);
-        QVERIFY2(f.text().contains(u"≈ 2"_s) && f.text().contains(u"within 0.2 %"_s), qPrintable(f.text()));
-        QVERIFY(f.tab.findChild<ui::TableCard*>()->table().csv().contains("≥ 2"));
+        VERIFY_CONTAINS(f.text(), u"≈ 2"_s);
+        VERIFY_CONTAINS(f.text(), u"within 0.2 %"_s);
+        VERIFY_CONTAINS(f.tab.findChild<ui::TableCard*>()->table().csv(), "≥ 2");
     }
     void an_empty_topic_and_a_failure_are_explained() {
         AnalysisFixture f;
         f.press(u"Analyze"_s);
         f.answer(api::AnalysisResponse{.finished = true});
-        QVERIFY(f.text().contains(u"No records to analyze"_s));
+        VERIFY_CONTAINS(f.text(), u"No records to analyze"_s);
         f.press(u"Analyze"_s);
         f.answer(api::Failed{kafka::ErrorCode::topic_authorization_failed, "Reading is denied."});
-        QVERIFY2(f.text().contains(u"Reading is denied"_s), qPrintable(f.text()));
+        VERIFY_CONTAINS(f.text(), u"Reading is denied"_s);
     }
     void the_result_is_dropped_when_the_topic_is_created_again() {
         AnalysisFixture f;
@@ -110,7 +112,8 @@ private slots:
         f.context.session->next.topics = {rig::topic("orders")};
         f.context.session->next.topics[0].id.bytes[0] = 1;
         f.context.drain();
-        QVERIFY(f.text().contains(u"Analyze this topic"_s) && !f.text().contains(u"Value size"_s));
+        VERIFY_CONTAINS(f.text(), u"Analyze this topic"_s);
+        VERIFY_NOT_CONTAINS(f.text(), u"Value size"_s);
     }
     void the_palette_opens_the_tab_and_a_hot_key_leads_to_its_records() {
         support::WindowFixture f;

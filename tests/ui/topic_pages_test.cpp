@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.name, std::string("orders-2"));
         QCOMPARE(sent[0].second.partitions, 12);
-        QVERIFY(sent[0].second.configs.empty());
+        VERIFY_EMPTY(sent[0].second.configs);
         context.answer(sent[0].first, api::Done{});
         QVERIFY(!dialog.isVisible());
         QCOMPARE(context.navigator.current().page, QStringLiteral("topic"));
@@ -104,12 +104,13 @@ private slots:
             const QWidget* editor = table->indexWidget(table->currentIndex());
             QVERIFY(editor);
             QTRY_VERIFY(seenWhole(editor));
-            QVERIFY(editor->contentsRect().height() >= editor->fontMetrics().height());
+            QCOMPARE_GE(editor->contentsRect().height(), editor->fontMetrics().height());
         }
         settings->setPairs({{QStringLiteral("message.timestamp.before.max.ms"), QStringLiteral("1000")},
                             {QStringLiteral("cleanup.policy"), QStringLiteral("never")}});
         const QString key = table->item(0, 0)->text();
-        QVERIFY(table->columnWidth(0) > QFontMetrics(table->item(0, 0)->font()).horizontalAdvance(key) + 12);
+        QCOMPARE_GT(table->columnWidth(0),
+                    QFontMetrics(table->item(0, 0)->font()).horizontalAdvance(key) + 12);
         const QLabel* wrong = nullptr;
         for (const QLabel* label : dialog.findChildren<QLabel*>())
             if (label->text().startsWith(QStringLiteral("cleanup.policy must be"))) wrong = label;
@@ -119,7 +120,7 @@ private slots:
             return QRect(widget->mapTo(&dialog, QPoint()), widget->size());
         };
         QVERIFY(!placeOf(wrong).intersects(placeOf(table)));
-        QVERIFY(table->viewport()->rect().contains(table->visualItemRect(table->item(1, 0))));
+        VERIFY_CONTAINS(table->viewport()->rect(), table->visualItemRect(table->item(1, 0)));
     }
     void a_broker_error_appears_beside_its_field() {
         Context context;
@@ -182,7 +183,7 @@ private slots:
         context.drain();
         auto* create = button(pane, QStringLiteral("Create topic…"));
         QVERIFY(!create->isEnabled());
-        QVERIFY(create->toolTip().contains(QStringLiteral("stopped")));
+        VERIFY_CONTAINS(create->toolTip(), QStringLiteral("stopped"));
     }
     void the_records_tab_reads_the_newest_records_and_shows_their_count() {
         Context context;
@@ -198,7 +199,7 @@ private slots:
         QCOMPARE(tab.model().rowCount(), 2);
         QCOMPARE(tab.model().record(0).offset, 9);
         const auto* status = tab.findChild<ui::ResultLine*>()->findChild<QLabel*>();
-        QVERIFY(status->text().contains(QStringLiteral("scanned 12")));
+        VERIFY_CONTAINS(status->text(), QStringLiteral("scanned 12"));
         tab.findChild<ui::DataTable*>()->selectRow(1);
         const auto& json = tab.findChild<ui::RecordDetail*>()->json();
         QCOMPARE(json.index(0, ui::JsonModel::valueColumn, json.index(0, 0)).data().toString(),
@@ -284,7 +285,7 @@ private slots:
         QCOMPARE(*ui::ScanBar::parsePartitions(QStringLiteral("0, 3-5"), 6), (Set{0, 3, 4, 5}));
         QVERIFY(!ui::ScanBar::parsePartitions(QStringLiteral("6"), 6));
         QVERIFY(!ui::ScanBar::parsePartitions(QStringLiteral("3-x"), 6));
-        QVERIFY(ui::ScanBar::parsePartitions(QString(), 6)->empty());
+        VERIFY_EMPTY(*ui::ScanBar::parsePartitions(QString(), 6));
         QCOMPARE(ui::ScanBar::partitionsText({0, 3, 4, 5}), QStringLiteral("0, 3-5"));
     }
     void binary_values_are_shown_as_hex() {
@@ -292,7 +293,7 @@ private slots:
         detail.show();
         detail.setRecord(rig::record(0, 1, "k", std::string("\xff\x00\x01", 3)));
         QCOMPARE(detail.tabs()->currentIndex(), 2);
-        QVERIFY(detail.findChild<QPlainTextEdit*>()->toPlainText().startsWith(QStringLiteral("0xff 00 01")));
+        VERIFY_STARTS_WITH(detail.findChild<QPlainTextEdit*>()->toPlainText(), QStringLiteral("0xff 00 01"));
         detail.setRecord(rig::record(0, 2, "k", "plain words"));
         QCOMPARE(detail.tabs()->currentIndex(), 1);
         detail.setRecord(rig::record(0, 3, "k", "[1,2]"));
@@ -321,11 +322,12 @@ private slots:
         ui::RecordDetail detail;
         detail.show();
         detail.setRecord(rig::record(0, 1, "k", '"' + std::string(300 * 1024, 'x') + '"'));
-        QVERIFY(detail.json().isEmpty());
+        VERIFY_EMPTY(detail.json());
         QPushButton* all = nullptr;
         for (QPushButton* it : detail.findChildren<QPushButton*>())
             if (it->text().contains(QStringLiteral("load all"))) all = it;
-        QVERIFY(all && all->isVisible());
+        QVERIFY(all);
+        QVERIFY(all->isVisible());
         QTest::mouseClick(all, Qt::LeftButton);
         QVERIFY(!detail.json().isEmpty());
         QVERIFY(!all->isVisible());
@@ -354,10 +356,10 @@ private slots:
         const api::ProduceRecord& it = sent[0].second;
         QCOMPARE(it.topic, std::string("orders"));
         QVERIFY(!it.partition);
-        QVERIFY(it.key == rig::bytes("customer-42"));
-        QVERIFY(it.value == rig::bytes("{\"total\":12.50}"));
+        QCOMPARE(it.key, rig::bytes("customer-42"));
+        QCOMPARE(it.value, rig::bytes("{\"total\":12.50}"));
         QCOMPARE(it.headers.size(), std::size_t{2});
-        QVERIFY(it.headers[0].value == rig::bytes("riparium"));
+        QCOMPARE(it.headers[0].value, rig::bytes("riparium"));
         QVERIFY(!it.headers[1].value);
         QVERIFY(!it.timestamp_ms);
         QCOMPARE(it.acks, std::int16_t{-1});
@@ -385,7 +387,7 @@ private slots:
         QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier);
         const auto sent = context.sent<api::ProduceRecord>();
         QCOMPARE(sent.size(), std::size_t{1});
-        QVERIFY(sent[0].second.headers.at(0).value == rig::bytes("abc"));
+        QCOMPARE(sent[0].second.headers.at(0).value, rig::bytes("abc"));
         QVERIFY(table->hasFocus());
     }
     void a_dialog_submits_the_cell_that_is_still_being_edited() {
@@ -407,18 +409,18 @@ private slots:
     void null_can_be_selected_and_differs_from_an_empty_value() {
         rig::Context context;
         ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
-        QVERIFY(edit.payload().has_value());
-        QVERIFY(edit.payload()->empty());
+        QVERIFY(edit.payload());
+        VERIFY_EMPTY(*edit.payload());
         edit.field()->setPlainText(QStringLiteral("kept"));
         edit.setForm(ui::PayloadEdit::Form::null);
         QVERIFY(!edit.payload());
         edit.setForm(ui::PayloadEdit::Form::text);
-        QVERIFY(edit.payload() == rig::bytes("kept"));
+        QCOMPARE(edit.payload(), rig::bytes("kept"));
         edit.setForm(ui::PayloadEdit::Form::hex);
         QVERIFY(!edit.isValid());
         edit.setPayload(rig::bytes("\xff\x01"));
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::hex);
-        QVERIFY(edit.payload() == rig::bytes("\xff\x01"));
+        QCOMPARE(edit.payload(), rig::bytes("\xff\x01"));
         edit.setForm(ui::PayloadEdit::Form::null);
         QTest::keyClicks(edit.field(), QStringLiteral("a"));
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::text);
@@ -532,9 +534,9 @@ private slots:
         dock.show();
         auto* send = button(dock, QStringLiteral("Send   Ctrl+Enter"));
         QVERIFY(!send->isEnabled());
-        QVERIFY(send->toolTip().contains(QStringLiteral("stopped")));
+        VERIFY_CONTAINS(send->toolTip(), QStringLiteral("stopped"));
         dock.send();
-        QVERIFY(context.sent<api::ProduceRecord>().empty());
+        VERIFY_EMPTY(context.sent<api::ProduceRecord>());
     }
     void a_record_is_resent_byte_for_byte() {
         Context context;
@@ -548,12 +550,12 @@ private slots:
         draft.compression = api::Compression::zstd;
         ui::ProduceDraft::of(*context.cluster).propose(draft);
         const api::ProduceRecord now = dock.command();
-        QVERIFY(now.key == draft.key);
+        QCOMPARE(now.key, draft.key);
         QVERIFY(!now.value);
         QCOMPARE(now.headers.size(), std::size_t{3});
-        QVERIFY(now.headers[0].value == rig::bytes("\xff"));
+        QCOMPARE(now.headers[0].value, rig::bytes("\xff"));
         QVERIFY(!now.headers[1].value);
-        QVERIFY(now.headers[2].value == rig::bytes("0x41"));
+        QCOMPARE(now.headers[2].value, rig::bytes("0x41"));
         QCOMPARE(static_cast<int>(now.compression), static_cast<int>(api::Compression::zstd));
     }
     void the_topic_page_remembers_its_tab_and_reports_a_deleted_topic() {
@@ -580,7 +582,7 @@ private slots:
         QVERIFY(model.setData(model.find("retention.ms", ui::ConfigModel::value), 2000, Qt::EditRole));
         pane.open({QStringLiteral("empty")});
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        QVERIFY(pane.config()->model().changes().empty());
+        VERIFY_EMPTY(pane.config()->model().changes());
         pane.open({QStringLiteral("orders")});
         QCOMPARE(pane.config()->model().changes().size(), 1U);
     }
@@ -591,7 +593,7 @@ private slots:
         for (const std::string_view text : {"10\u00a0EUR", "a\u2028b", "a\r\nb", "\ufeffa"}) {
             const std::vector<base::Byte> bytes(text.begin(), text.end());
             edit->setPayload(bytes);
-            QVERIFY(edit->payload() == bytes);
+            QCOMPARE(edit->payload(), bytes);
         }
     }
 

@@ -77,26 +77,27 @@ private slots:
         later.id = "later";
         later.places[0].first_offset = 950;
         rig.respondWith({sampleOpenTransaction(), later});
-        QVERIFY(std::ranges::count(rig.page.findChildren<QLabel*>(), u"2 open · 100 records blocked"_s,
-                                   &QLabel::text) == 1);
+        QCOMPARE(std::ranges::count(rig.page.findChildren<QLabel*>(), u"2 open · 100 records blocked"_s,
+                                    &QLabel::text),
+                 1);
     }
     void an_open_transaction_shows_the_records_it_blocks() {
         TransactionsPageFixture rig;
         const auto held = rig.sent<api::DescribeTransactions>().back().second.held_back;
         QCOMPARE(held.size(), std::size_t{1});
-        QVERIFY(held[0] == std::pair(std::string("orders"), std::int32_t{0}));
+        QCOMPARE(held[0], std::pair(std::string("orders"), std::int32_t{0}));
         rig.respondWith({sampleOpenTransaction(), sampleCompletedTransaction()});
         const QString table = u"Transactions"_s, partitions = u"Partitions"_s;
         QCOMPARE(rig.cell(table, 0, 0), u"copy"_s);
         QCOMPARE(rig.cell(table, 0, 1), u"Open"_s);
         QCOMPARE(rig.cell(table, 0, 2), u"7/3"_s);
-        QVERIFY(rig.cell(table, 0, 3).contains(u's'));
+        VERIFY_CONTAINS(rig.cell(table, 0, 3), u's');
         QCOMPARE(rig.cell(table, 0, 6), u"100"_s);
         QCOMPARE(rig.cell(table, 1, 1), u"Committed"_s);
         rig.select(0);
         QCOMPARE(rig.cell(partitions, 0, 2), u"900"_s);
         QCOMPARE(rig.cell(partitions, 0, 3), u"900"_s);
-        QVERIFY(rig.cell(partitions, 0, 4).startsWith(u'1'));
+        VERIFY_STARTS_WITH(rig.cell(partitions, 0, 4), u'1');
         QTest::keyClick(rig.table(partitions), Qt::Key_Down);
         QTest::keyClick(rig.table(partitions), Qt::Key_Return);
         QCOMPARE(rig.navigator.current().path, (QStringList{u"orders"_s, u"records"_s, u"0"_s, u"900"_s}));
@@ -108,12 +109,12 @@ private slots:
         ending.state = "PrepareCommit";
         rig.respondWith({sampleOpenTransaction(), ending, sampleCompletedTransaction()});
         QVERIFY(!rig.select(1)->isEnabled());
-        QVERIFY(rig.select(1)->toolTip().contains(u"already completing"_s));
+        VERIFY_CONTAINS(rig.select(1)->toolTip(), u"already completing"_s);
         QVERIFY(!rig.select(2)->isEnabled());
-        QVERIFY(rig.select(2)->toolTip().contains(u"no open transaction"_s));
+        VERIFY_CONTAINS(rig.select(2)->toolTip(), u"no open transaction"_s);
         QVERIFY(rig.select(0)->isEnabled());
         rig.select(0)->click();
-        QVERIFY(rig.sent<api::AbortTransaction>().empty());
+        VERIFY_EMPTY(rig.sent<api::AbortTransaction>());
         rig.confirm();
         QCOMPARE(rig.sent<api::AbortTransaction>().at(0).second.id, std::string("copy"));
         rig.page.findChild<QCheckBox*>()->setChecked(true);
@@ -136,7 +137,7 @@ private slots:
         TransactionsPageFixture rig;
         rig.respondWith({{"", "Empty", 977, 2, {}, 0, {}}, sampleOpenTransaction()});
         QCOMPARE(rig.table(u"Transactions"_s)->model()->rowCount(), 2);
-        QVERIFY(rig.cell(u"Transactions"_s, 0, 1) != u"Hanging"_s);
+        QCOMPARE_NE(rig.cell(u"Transactions"_s, 0, 1), u"Hanging"_s);
     }
     void the_empty_state_explains_how_to_start_a_transaction() {
         TransactionsPageFixture rig;

@@ -43,7 +43,7 @@ private slots:
     void a_formatted_acl_list_round_trips() {
         const auto parsed = api::parse_acl_list(api::acl_list(sample_acls));
         QVERIFY(parsed);
-        QVERIFY(*parsed == sample_acls);
+        QCOMPARE(*parsed, sample_acls);
     }
     void kafka_acls_sh_output_is_parsed() {
         const auto parsed = api::parse_acl_list(
@@ -53,8 +53,9 @@ private slots:
             "\t(principal=User:alice, host=*, operation=DESCRIBE, permissionType=DENY) \n\n");
         QVERIFY(parsed);
         QCOMPARE(parsed->size(), std::size_t{2});
-        QVERIFY((*parsed)[0].resource.kind == api::ResourceKind::transactional_id);
-        QVERIFY((*parsed)[0].allow && !(*parsed)[1].allow);
+        QCOMPARE((*parsed)[0].resource.kind, api::ResourceKind::transactional_id);
+        QVERIFY((*parsed)[0].allow);
+        QVERIFY(!(*parsed)[1].allow);
     }
     void a_parse_error_reports_the_line_number() {
         const char* texts[] = {
@@ -68,7 +69,7 @@ private slots:
             QVERIFY2(!parsed, text);
             QVERIFY2(parsed.error().detail.starts_with("Line "), text);
         }
-        QVERIFY(api::parse_acl_list("nothing of the kind\n")->empty());
+        VERIFY_EMPTY(*api::parse_acl_list("nothing of the kind\n"));
     }
 };
 

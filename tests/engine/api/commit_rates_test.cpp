@@ -43,8 +43,8 @@ private slots:
     void the_rate_of_a_stopped_consumer_falls_to_zero_within_the_window() {
         CommittingGroup group;
         for (std::int64_t second = 0; second <= 1000; ++second) group.commit(second, {second * 100});
-        QVERIFY(std::abs(group.rate(1030) - 50) < 3);
-        QVERIFY(std::abs(group.rate(1450, 900) - 50) < 5);
+        QCOMPARE_LT(std::abs(group.rate(1030) - 50), 3);
+        QCOMPARE_LT(std::abs(group.rate(1450, 900) - 50), 5);
         QCOMPARE(group.rate(1061), 0.0);
     }
     void one_commit_after_a_long_pause_is_not_a_lasting_rate() {

@@ -51,7 +51,7 @@ private slots:
             rows.partitions[{"orders", 0}].bytes_in_rate = second >= 100 && second % 3 == 0 ? 3 : 0;
             forecaster.sample(rows, {{"orders", 0}}, second * 1000);
             if (second < 130 || second % 7 != 0) continue;
-            QVERIFY(std::abs(forecaster.forecast(rows, second * 1000).seconds - 1e6) < 0.08e6);
+            QCOMPARE_LT(std::abs(forecaster.forecast(rows, second * 1000).seconds - 1e6), 0.08e6);
         }
     }
     void the_forecast_follows_a_flood_within_seconds_and_ends_after_the_load() {
@@ -64,7 +64,7 @@ private slots:
         };
         write_from(0, 1);
         write_from(1000, 10'000);
-        QVERIFY(std::abs(forecaster.forecast(rows, 1'030'000).seconds - 100) < 10);
+        QCOMPARE_LT(std::abs(forecaster.forecast(rows, 1'030'000).seconds - 100), 10);
         write_from(1030, 0);
         QCOMPARE(forecaster.forecast(rows, 1'040'000).outcome, DiskOutcome::fills);
         QCOMPARE(forecaster.forecast(rows, 1'091'000).outcome, DiskOutcome::idle);

@@ -25,14 +25,14 @@ private slots:
         QVERIFY(batch.full);
         QCOMPARE(batch.topics.size(), std::size_t{1});
         QCOMPARE(batch.topics[0].partitions, 1000);
-        QVERIFY(feed.drain().empty());
+        VERIFY_EMPTY(feed.drain());
     }
     void a_removed_row_is_reported_by_key_only() {
         api::Feed feed;
         feed.put(topic("orders", 1));
         feed.remove(api::TopicKey{"orders"});
         const api::Batch batch = feed.drain();
-        QVERIFY(batch.topics.empty());
+        VERIFY_EMPTY(batch.topics);
         QCOMPARE(batch.removed_topics.size(), std::size_t{1});
     }
     void events_keep_their_order_and_dropped_events_are_counted() {
@@ -94,7 +94,7 @@ private slots:
         feed.reset();
         const api::Batch batch = feed.drain();
         QVERIFY(batch.full);
-        QVERIFY(batch.topics.empty());
+        VERIFY_EMPTY(batch.topics);
     }
 };
 

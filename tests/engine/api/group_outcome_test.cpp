@@ -47,7 +47,7 @@ private slots:
         QCOMPARE(affected[0].moved, 1);
         QCOMPARE(affected[0].unread, 0);
         QCOMPARE(affected[0].partitions, 2);
-        QVERIFY(scenario.after({.kind = LossKind::node, .az = {}, .node = broker(3)}).empty());
+        VERIFY_EMPTY(scenario.after({.kind = LossKind::node, .az = {}, .node = broker(3)}));
     }
     void partitions_without_a_leader_are_counted() {
         GroupScenario scenario;

@@ -9,8 +9,8 @@ private slots:
     void every_preset_can_be_started() {
         for (const auto name : api::preset_names()) {
             const auto layout = api::preset(name);
-            QVERIFY(layout.has_value());
-            QVERIFY(api::problems_of(*layout).empty());
+            QVERIFY(layout);
+            VERIFY_EMPTY(api::problems_of(*layout));
         }
         QVERIFY(!api::preset("huge").has_value());
     }

@@ -33,7 +33,7 @@ private slots:
         const ListenerPlan plan;
         QVERIFY(plan.is_open(api::ListenerKind::plaintext));
         QVERIFY(!plan.is_open(api::ListenerKind::scram));
-        QVERIFY(api::violated_listener_rules(plan).empty());
+        VERIFY_EMPTY(api::violated_listener_rules(plan));
     }
     void scram_requires_inter_broker_tls_and_can_coexist_with_plaintext() {
         ListenerPlan plan;
@@ -41,35 +41,44 @@ private slots:
         QVERIFY(violates_listener_rule(plan, ListenerRule::login_needs_in_cluster_tls));
         QCOMPARE(api::violated_listener_rules(plan).size(), 1U);
         plan = api::nearest_msk_plan(plan);
-        QVERIFY(plan.scram && plan.in_cluster_tls && plan.plaintext && !plan.tls);
+        QVERIFY(plan.scram);
+        QVERIFY(plan.in_cluster_tls);
+        QVERIFY(plan.plaintext);
+        QVERIFY(!plan.tls);
     }
     void public_access_needs_authentication_everywhere_and_deny_by_default() {
         ListenerPlan plan{.scram = true, .in_cluster_tls = true, .reach = api::ListenerReach::network};
         QVERIFY(violates_listener_rule(plan, ListenerRule::public_access_excludes_unauthenticated));
         plan = api::nearest_msk_plan(plan);
-        QVERIFY(!plan.plaintext && api::violated_listener_rules(plan, false).empty());
-        QVERIFY(api::violated_listener_rules(plan, true) ==
-                std::vector{ListenerRule::public_access_needs_deny_by_default});
+        QVERIFY(!plan.plaintext);
+        VERIFY_EMPTY(api::violated_listener_rules(plan, false));
+        QCOMPARE(api::violated_listener_rules(plan, true),
+                 std::vector{ListenerRule::public_access_needs_deny_by_default});
         plan.scram = false;
         plan.iam = true; // IAM does not use ACLs.
-        QVERIFY(api::violated_listener_rules(plan, true).empty());
+        VERIFY_EMPTY(api::violated_listener_rules(plan, true));
     }
     void client_certificates_can_coexist_with_plaintext() {
         ListenerPlan plan;
         plan.certificate = ClientCertificate::required;
         QVERIFY(violates_listener_rule(plan, ListenerRule::certificates_need_tls_listener));
         plan = api::nearest_msk_plan(plan);
-        QVERIFY(plan.tls && plan.plaintext && plan.in_cluster_tls);
-        QVERIFY(plan.certificate == ClientCertificate::required);
+        QVERIFY(plan.tls);
+        QVERIFY(plan.plaintext);
+        QVERIFY(plan.in_cluster_tls);
+        QCOMPARE(plan.certificate, ClientCertificate::required);
     }
     void every_plan_can_be_adjusted_to_one_that_msk_allows() {
         for (int bits = 0; bits < 128 * 3; ++bits) {
             const ListenerPlan plan = plan_of(bits), adjusted = api::nearest_msk_plan(plan);
             QVERIFY2(api::violated_listener_rules(adjusted).empty(), qPrintable(QString::number(bits)));
-            QVERIFY(adjusted.scram >= plan.scram && adjusted.certificate >= plan.certificate);
-            if (plan.reach == api::ListenerReach::machine)
-                QVERIFY(adjusted.tls >= plan.tls && adjusted.certificate == plan.certificate);
-            if (api::violated_listener_rules(plan).empty()) QVERIFY(adjusted == plan);
+            QCOMPARE_GE(adjusted.scram, plan.scram);
+            QCOMPARE_GE(adjusted.certificate, plan.certificate);
+            if (plan.reach == api::ListenerReach::machine) {
+                QCOMPARE_GE(adjusted.tls, plan.tls);
+                QCOMPARE(adjusted.certificate, plan.certificate);
+            }
+            if (api::violated_listener_rules(plan).empty()) QCOMPARE(adjusted, plan);
         }
     }
 };

@@ -27,13 +27,13 @@ private slots:
     void a_healthy_cluster_has_no_problems() {
         RowStore rows = three_azs();
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
-        QVERIFY(problems_of(rows).empty());
+        VERIFY_EMPTY(problems_of(rows));
     }
     void a_stopped_cluster_has_no_problems() {
         RowStore rows = three_azs();
         put(rows, "orders", 0, {1, 2, 3}, {}, -1);
         rows.cluster.state = ClusterState::stopped;
-        QVERIFY(problems_of(rows).empty());
+        VERIFY_EMPTY(problems_of(rows));
     }
     void an_isolated_az_is_listed_before_its_effects() {
         RowStore rows = three_azs();
@@ -47,13 +47,13 @@ private slots:
                                            ProblemKind::under_replicated, ProblemKind::at_min_isr}));
         QCOMPARE(all[0].az, "b");
         QCOMPARE(all[0].since_ms, std::optional<std::int64_t>(noon));
-        QVERIFY(all[0].fault.has_value());
+        QVERIFY(all[0].fault);
         QCOMPARE(all[2].partitions.count, 2);
         QCOMPARE(all[2].partitions.in_sync, std::optional(2));
         QCOMPARE(all[2].causes.size(), 1U);
         QCOMPARE(all[2].causes[0].condition, NodeCondition::cut_off);
         QCOMPARE(all[2].causes[0].node, broker(2));
-        QVERIFY(all[3].node.has_value()); // The broker whose loss would block writes.
+        QVERIFY(all[3].node); // The broker whose loss would block writes.
     }
     void a_frozen_broker_is_reported_as_frozen_not_fenced() {
         RowStore rows = three_azs();
@@ -63,7 +63,7 @@ private slots:
         const Problem problem = find_problem(problems_of(rows), ProblemKind::broker_lost);
         QCOMPARE(problem.condition, NodeCondition::frozen);
         QCOMPARE(problem.since_ms, std::optional<std::int64_t>(noon));
-        QVERIFY(problem.fault.has_value());
+        QVERIFY(problem.fault);
     }
     void a_broker_fenced_without_an_injected_fault_has_no_fault_to_undo() {
         RowStore rows = three_azs();
@@ -125,7 +125,7 @@ private slots:
         RowStore rows = three_azs();
         PartitionRow& row = put(rows, "orders", 0, {1, 2, 3}, {1, 2}, 1);
         row.adding = {3};
-        QVERIFY(problems_of(rows).empty());
+        VERIFY_EMPTY(problems_of(rows));
     }
     void full_nearly_full_and_slow_disks_are_reported() {
         RowStore rows = three_azs();
@@ -181,7 +181,7 @@ private slots:
         rows.brokers[{2}].state = NodeState::fenced;
         const Problem problem = find_problem(problems_of(rows), ProblemKind::broker_lost);
         QCOMPARE(problem.condition, NodeCondition::fenced);
-        QVERIFY(problem.fault == slow);
+        QCOMPARE(problem.fault, slow);
     }
     void lost_controllers_are_listed_before_fenced_brokers() {
         RowStore rows = three_azs();

@@ -53,7 +53,7 @@ private slots:
     void a_plan_that_changes_nothing_is_empty() {
         RowStore rows = three_azs();
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
-        QVERIFY(plan_moves(rows, {}).moves.empty());
+        VERIFY_EMPTY(plan_moves(rows, {}).moves);
     }
     void rebalancing_moves_replicas_to_a_new_broker() {
         RowStore rows = three_azs();

@@ -22,7 +22,7 @@ private slots:
             with_topic(6, 3, {{"cleanup.policy", "compact,delete"}, {"ratio", "1.0E-4"}, {"on", "true"}});
         const auto desired =
             with_topic(-1, -1, {{"cleanup.policy", "compact, delete"}, {"ratio", "0.0001"}, {"on", "TRUE"}});
-        QVERIFY(api::plan_changes(current, desired, true).empty());
+        VERIFY_EMPTY(api::plan_changes(current, desired, true));
         QCOMPARE(api::plan_changes(with_topic(1, 1, {{"n", "9223372036854775807"}}),
                                    with_topic(1, 1, {{"n", "9223372036854775806"}}), false)
                      .size(),
@@ -38,8 +38,8 @@ private slots:
         QCOMPARE(kept[0].action, StepKind::keep);
         const auto pruned = api::plan_changes(current, with_topic(1, 1), true);
         QCOMPARE(pruned.size(), 2U); // Neither the internal topic nor the undeclared list of ACLs.
-        QVERIFY(pruned[0].fields ==
-                std::vector<api::FieldChange>({{"config.retention.ms", "1", std::nullopt}}));
+        QCOMPARE(pruned[0].fields,
+                 std::vector<api::FieldChange>({{"config.retention.ms", "1", std::nullopt}}));
         QCOMPARE(pruned[1].name, std::string("old"));
         QVERIFY(std::ranges::all_of(pruned, api::deletes_something));
     }
@@ -48,7 +48,7 @@ private slots:
         fewer.locations[api::location_key(api::ResourceType::topic, "orders", "partitions")] = "a.yaml:3";
         const auto plan = api::plan_changes(with_topic(10, 3), fewer, false);
         QCOMPARE(plan.at(0).action, StepKind::impossible);
-        QVERIFY(plan[0].note.starts_with("a.yaml:3: "));
+        VERIFY_STARTS_WITH(plan[0].note, "a.yaml:3: ");
         QCOMPARE(api::plan_changes(with_topic(9, 3), with_topic(9, 2), false).at(0).action,
                  StepKind::impossible);
         QCOMPARE(api::plan_changes(with_topic(9, 3), with_topic(10, 3), false).at(0).action,
@@ -66,13 +66,12 @@ private slots:
         dump.foreign_configs["orders"] = {"confluent.tier.enable"};
         dump.broker_config = {{"num.io.threads", "64"}, {"min.insync.replicas", "2"}};
         const api::ClusterDocument clone = api::clone_of(dump, "prod.eu").document;
-        QVERIFY(api::problems_of(*clone.layout).empty());
+        VERIFY_EMPTY(api::problems_of(*clone.layout));
         QCOMPARE(clone.layout->broker_config.size(), 1U);
         QCOMPARE(clone.resources.topics->at(0).replication_factor, 30);
         QCOMPARE(clone.resources.topics->at(0).config.size(), 1U);
         QVERIFY(!clone.resources.users);
-        QVERIFY(
-            api::compare_resources(api::document_of(dump, "x").document.resources, dump.resources).empty());
+        VERIFY_EMPTY(api::compare_resources(api::document_of(dump, "x").document.resources, dump.resources));
     }
 };
 

@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(state(rows, "orders", 2), PartitionState::offline);
         QCOMPARE(state(rows, "orders", 3), PartitionState::writes_wait);
         for (const Problem& problem : problems_of(rows))
-            QVERIFY(problem.kind != ProblemKind::under_replicated);
+            QCOMPARE_NE(problem.kind, ProblemKind::under_replicated);
         QCOMPARE(summarize(rows).brokers_online, 1);
     }
     void a_leader_with_a_full_disk_refuses_writes() {

@@ -25,7 +25,8 @@ private slots:
         const api::TopicStatistics statistics = analyzer.statistics();
         QCOMPARE(statistics.records, 0);
         QCOMPARE(statistics.skew, 0.0);
-        QVERIFY(statistics.values.percentiles.empty() && statistics.hot_keys.empty());
+        VERIFY_EMPTY(statistics.values.percentiles);
+        VERIFY_EMPTY(statistics.hot_keys);
     }
     void null_differs_from_empty_and_has_no_size() {
         api::TopicAnalyzer analyzer;

@@ -75,7 +75,7 @@ private slots:
         QVERIFY(!lag_of(rows, GroupOffset{"orders", 0, 101}));
 
         rows.topics[{"orders"}].records_in_rate = 10;
-        QVERIFY(lag_of(rows, GroupOffset{"orders", 0, 101}) == 0);
+        QCOMPARE(lag_of(rows, GroupOffset{"orders", 0, 101}), 0);
         QVERIFY(!lag_of(rows, GroupOffset{"orders", 0, 5'000}));
     }
 
@@ -93,19 +93,19 @@ private slots:
 
         rows.partitions[{"orders", 1}].offsets_unknown = true;
         QVERIFY(lag_of(rows, group).is_partial());
-        QVERIFY(lag_of(rows, group).records() == 10);
+        QCOMPARE(lag_of(rows, group).records(), 10);
     }
 
     void an_outage_makes_a_dump_incomplete_but_a_denial_only_warns() {
         ResourcesResponse dump;
         add_unread_part(dump, DumpGap::Part::resources,
                         base::Error(kafka::ErrorCode::cluster_authorization_failed), "ACLs");
-        QVERIFY(check_complete(dump, DumpUse::document).has_value());
+        QVERIFY(check_complete(dump, DumpUse::document));
         QCOMPARE(dump.warnings.size(), std::size_t{1});
 
         add_unread_part(dump, DumpGap::Part::jobs, base::Error(), "Connectors");
         QVERIFY(!check_complete(dump, DumpUse::document));
-        QVERIFY(check_complete(dump, DumpUse::clone).has_value());
+        QVERIFY(check_complete(dump, DumpUse::clone));
 
         add_unread_part(dump, DumpGap::Part::resources, base::Error(), "Schemas");
         QVERIFY(!check_complete(dump, DumpUse::clone));

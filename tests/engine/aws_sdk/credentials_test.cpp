@@ -64,12 +64,12 @@ private slots:
         qputenv("AWS_PROFILE", "dev");
         QCOMPARE(key_of_profile(""), u"DEV");
         qputenv("AWS_ACCESS_KEY_ID", "ENV");
-        QVERIFY(key_of_profile("").contains(u"AWS_SECRET_ACCESS_KEY"));
+        VERIFY_CONTAINS(key_of_profile(""), u"AWS_SECRET_ACCESS_KEY");
         qputenv("AWS_SECRET_ACCESS_KEY", "s");
         QCOMPARE(key_of_profile(""), u"ENV");
         QCOMPARE(key_of_profile("dev"), u"DEV");
         qputenv("AWS_CREDENTIAL_EXPIRATION", "2020-01-01T00:00:00+00:00");
-        QVERIFY(key_of_profile("").contains(u"expired at 2020"));
+        VERIFY_CONTAINS(key_of_profile(""), u"expired at 2020");
     }
 
     void unusable_profiles_are_explained() {
@@ -77,12 +77,12 @@ private slots:
             "[profile sso]\nsso_session=x\n[profile mfa]\nrole_arn=r\nmfa_serial=1\n"
             "[profile a]\nrole_arn=r\nsource_profile=b\n[profile b]\nrole_arn=r\nsource_profile=a\n"
             "[profile role]\nrole_arn=r\n");
-        QVERIFY(key_of_profile("").startsWith(u"No AWS credentials were found"));
-        QVERIFY(key_of_profile("missing").contains(u"aws configure --profile missing"));
-        QVERIFY(key_of_profile("sso").contains(u"export-credentials --profile sso"));
-        QVERIFY(key_of_profile("mfa").contains(u"export-credentials --profile mfa"));
-        QVERIFY(key_of_profile("a").contains(u"cycle: a -> b -> a"));
-        QVERIFY(key_of_profile("role").contains(u"exactly one of"));
+        VERIFY_STARTS_WITH(key_of_profile(""), u"No AWS credentials were found");
+        VERIFY_CONTAINS(key_of_profile("missing"), u"aws configure --profile missing");
+        VERIFY_CONTAINS(key_of_profile("sso"), u"export-credentials --profile sso");
+        VERIFY_CONTAINS(key_of_profile("mfa"), u"export-credentials --profile mfa");
+        VERIFY_CONTAINS(key_of_profile("a"), u"cycle: a -> b -> a");
+        VERIFY_CONTAINS(key_of_profile("role"), u"exactly one of");
     }
 
     void roles_are_assumed_with_each_kind_of_source() {
@@ -102,10 +102,10 @@ private slots:
         QCOMPARE(key_of_profile("chain"), u"ENV>r2+x>r3+");
         QCOMPARE(key_of_profile("web"), u"JWT>r4+");
         QCOMPARE(key_of(aws_sdk::resolve_credentials({"own", "r5", {}, "y", {}})), u"KEY>r1+>r5+y");
-        QVERIFY(key_of(aws_sdk::resolve_credentials({{}, "denied", {}, {}, {}}))
-                    .endsWith(u"AccessDenied: No 'way'. Ask for a policy that allows sts:AssumeRole."));
-        QVERIFY(key_of(aws_sdk::resolve_credentials({{}, "r", {}, {}, "evil.example/"}))
-                    .contains(u"not an AWS region"));
+        VERIFY_ENDS_WITH(key_of(aws_sdk::resolve_credentials({{}, "denied", {}, {}, {}})),
+                         u"AccessDenied: No 'way'. Ask for a policy that allows sts:AssumeRole.");
+        VERIFY_CONTAINS(key_of(aws_sdk::resolve_credentials({{}, "r", {}, {}, "evil.example/"})),
+                        u"not an AWS region");
     }
 
     void a_credential_process_is_bounded_and_its_output_stays_out_of_errors() {
@@ -120,8 +120,9 @@ private slots:
                  u"exited with code 3: log in first.");
         QCOMPARE(key_of(run("echo secret")), u"did not print a JSON object with \"Version\": 1.");
         QCOMPARE(key_of(run("yes")), u"printed more than 64 KiB.");
-        QVERIFY(key_of(aws_sdk::run_credential_process("tail -f /dev/null", {}, std::chrono::milliseconds(1)))
-                    .startsWith(u"did not finish in time"));
+        VERIFY_STARTS_WITH(
+            key_of(aws_sdk::run_credential_process("tail -f /dev/null", {}, std::chrono::milliseconds(1))),
+            u"did not finish in time");
         std::stop_source stop;
         stop.request_stop();
         QCOMPARE(key_of(aws_sdk::run_credential_process("tail -f /dev/null", stop.get_token())),

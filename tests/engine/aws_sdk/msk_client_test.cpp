@@ -39,11 +39,11 @@ class MskClientTest : public QObject {
 private slots:
     void signatures_match_botocore() {
         const std::string token = aws_sdk::msk_iam_token(example_credentials, "us-east-1", example_time_ms);
-        QVERIFY(token.find_first_of("+/=") == std::string::npos);
+        QCOMPARE(token.find_first_of("+/="), std::string::npos);
         const QByteArray url = QByteArray::fromBase64(token.c_str(), QByteArray::Base64UrlEncoding);
-        QVERIFY(url.startsWith("https://kafka.us-east-1.amazonaws.com/?Action=kafka-cluster%3AConnect&"));
-        QVERIFY(
-            url.contains("X-Amz-Signature=36d434a15921fbd672e20537fde4a145780621dfdc55c0760794163156f9b0e6"));
+        VERIFY_STARTS_WITH(url, "https://kafka.us-east-1.amazonaws.com/?Action=kafka-cluster%3AConnect&");
+        VERIFY_CONTAINS(url,
+                        "X-Amz-Signature=36d434a15921fbd672e20537fde4a145780621dfdc55c0760794163156f9b0e6");
 
         const auto payload = base::parse_object(
             aws_sdk::msk_iam_payload(example_credentials, "us-east-1",
@@ -84,7 +84,9 @@ private slots:
             msk.url("/"));
         const auto clusters = aws_sdk::list_msk_clusters("dev", "").value();
         QCOMPARE(clusters.size(), 3U);
-        QVERIFY(clusters[0].serverless && clusters[0].contexts.empty() && clusters[2].contexts.empty());
+        QVERIFY(clusters[0].serverless);
+        VERIFY_EMPTY(clusters[0].contexts);
+        VERIFY_EMPTY(clusters[2].contexts);
         std::string listeners;
         for (const api::Context& context : clusters[1].contexts)
             listeners += aws_sdk::listener_name(context) + (context.prometheus_ports.empty() ? " " : "+ ");

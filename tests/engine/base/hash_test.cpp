@@ -37,8 +37,8 @@ private slots:
                 QCOMPARE(base::partition_of_id(id, 16), number(4));
             }
         }
-        QVERIFY(keys > 0);
-        QVERIFY(ids > 0);
+        QCOMPARE_GT(keys, 0);
+        QCOMPARE_GT(ids, 0);
     }
     void a_hash_of_int32_min_maps_to_partition_0() {
         QCOMPARE(base::java_string_hash("polygenelubricants"), std::numeric_limits<std::int32_t>::min());

@@ -47,9 +47,11 @@ private slots:
             "labels": ["x"], "series": {"a.b": [0.5]}, "flags": {"on": true}, "note": [1]})";
         Sample sample;
         QCOMPARE(merge_error(json, sample), "");
-        QVERIFY(sample.size == 3 && sample.colour == Colour::green && sample.flags.contains("on"));
-        QVERIFY(sample.other_members == base::parse_object(R"({"note": [1], "shape": {"depth": 2}})"));
-        QVERIFY(base::to_json(sample) == base::parse_object(json));
+        QCOMPARE(sample.size, 3);
+        QCOMPARE(sample.colour, Colour::green);
+        VERIFY_CONTAINS(sample.flags, "on");
+        QCOMPARE(sample.other_members, base::parse_object(R"({"note": [1], "shape": {"depth": 2}})"));
+        QCOMPARE(base::to_json(sample), base::parse_object(json));
     }
 
     void unset_members_are_omitted() {
@@ -60,8 +62,9 @@ private slots:
         Sample sample;
         QCOMPARE(merge_error(R"({"name": "a", "labels": ["x", "y"], "series": {"a": []}})", sample), "");
         QCOMPARE(merge_error(R"({"name": null, "labels": ["z"], "series": {"b": []}})", sample), "");
-        QVERIFY(sample.name == "a" && sample.labels == std::vector<std::string>{"z"} &&
-                sample.series.size() == 2);
+        QCOMPARE(sample.name, "a");
+        QCOMPARE(sample.labels, std::vector<std::string>{"z"});
+        QCOMPARE(sample.series.size(), 2);
     }
 
     void an_error_names_the_member_and_what_it_must_be() {

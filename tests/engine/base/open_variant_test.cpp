@@ -29,7 +29,8 @@ private slots:
     void only_the_held_type_is_accessible() {
         const TextOrCounted value = Text{"a"};
         QCOMPARE(value.get<Text>().value, std::string("a"));
-        QVERIFY(!value.is<Counted>() && !value.get_if<Counted>());
+        QVERIFY(!value.is<Counted>());
+        QVERIFY(!value.get_if<Counted>());
         QVERIFY_THROWS_EXCEPTION(std::bad_variant_access, value.get<Counted>());
     }
     void a_copy_is_independent() {

@@ -10,8 +10,8 @@ private slots:
             std::string text;
             base::append_utf8(text, c);
             std::string_view rest = text;
-            QVERIFY(base::take_utf8(rest) == c);
-            QVERIFY(rest.empty());
+            QCOMPARE(base::take_utf8(rest), c);
+            VERIFY_EMPTY(rest);
         }
     }
     void malformed_text_is_replaced_byte_by_byte() {
@@ -19,7 +19,7 @@ private slots:
              {"\x80", "\xc0\xaf", "\xed\xa0\x80", "\xf4\x90\x80\x80", "\xf8", "\xe2\x82"}) {
             std::string_view rest = text;
             const std::size_t size = rest.size();
-            QVERIFY(base::take_utf8(rest) == base::replacement_character);
+            QCOMPARE(base::take_utf8(rest), base::replacement_character);
             QCOMPARE(rest.size(), size - 1);
         }
     }

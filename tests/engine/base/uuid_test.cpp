@@ -10,8 +10,8 @@ private slots:
         for (int i = 0; i < 1000; ++i) {
             const auto id = base::Uuid::random(rng);
             QCOMPARE(id.text().size(), std::size_t{22});
-            QVERIFY(id.text()[0] != '-');
-            QVERIFY(base::Uuid::parse(id.text()) == id);
+            QCOMPARE_NE(id.text()[0], '-');
+            QCOMPARE(base::Uuid::parse(id.text()), id);
         }
     }
     void the_metadata_topic_id_matches_apache_kafka() {

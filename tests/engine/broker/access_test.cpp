@@ -105,7 +105,7 @@ public:
             topic.name = name;
             topic.partitions = topic.replication_factor = 1;
             const auto created = run(client().create_topic(topic));
-            QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+            QVERIFY(created);
         }
         // Looking up both coordinator types creates their internal topics.
         for (const char* json : {R"({"key":"billing"})", R"({"key":"tx","keyType":1})"}) {
@@ -128,7 +128,7 @@ public:
     void write_acls() {
         wire::CreateAclsResponse response;
         const auto called = call(1, acls_, response, 3);
-        QVERIFY2(called.has_value(), called ? "" : called.error().detail.c_str());
+        QVERIFY(called);
         for (const auto& result : response.results) QCOMPARE(result.error_code, std::int16_t{0});
         written_ += pending_acls_.size();
         acls_.creations.clear();
@@ -362,7 +362,7 @@ private slots:
             QCOMPARE(response_for(json, "orders"), response_for(json, "nothing"));
         }
         const std::string all = rig.call_broker(3, 12, R"({"topics":null})", "no-acls");
-        QVERIFY2(all.find("\"topics\":[]") != std::string::npos, all.c_str());
+        VERIFY_CONTAINS(all, "\"topics\":[]");
     }
 
     void listings_and_authorized_operations_reflect_the_acls() {
@@ -374,16 +374,15 @@ private slots:
         const char* const everything = R"({"topics":null,"includeTopicAuthorizedOperations":true,)"
                                        R"("includeClusterAuthorizedOperations":true})";
         const std::string all = rig.call_broker(3, 10, everything, "reader");
-        QVERIFY2(all.find("\"orders\"") != std::string::npos && all.find("doomed") == std::string::npos,
-                 all.c_str());
-        QVERIFY2(all.find("\"topicAuthorizedOperations\":264") != std::string::npos,
-                 all.c_str()); // READ and DESCRIBE.
-        QVERIFY2(all.find("\"clusterAuthorizedOperations\":256") != std::string::npos, all.c_str());
+        VERIFY_CONTAINS(all, "\"orders\"");
+        VERIFY_NOT_CONTAINS(all, "doomed");
+        VERIFY_CONTAINS(all, "\"topicAuthorizedOperations\":264"); // READ and DESCRIBE.
+        VERIFY_CONTAINS(all, "\"clusterAuthorizedOperations\":256");
         const char* const bits = R"({"includeClusterAuthorizedOperations":true})";
         const std::string response = rig.call_broker(60, 0, bits, "no-acls");
-        QVERIFY2(response.find("\"clusterAuthorizedOperations\":0") != std::string::npos, response.c_str());
+        VERIFY_CONTAINS(response, "\"clusterAuthorizedOperations\":0");
         const std::string log_dirs = rig.call_broker(35, 1, "{}", "no-acls");
-        QVERIFY2(log_dirs.find("\"results\":[]") != std::string::npos, log_dirs.c_str());
+        VERIFY_CONTAINS(log_dirs, "\"results\":[]");
     }
 };
 

@@ -36,7 +36,8 @@ private slots:
     void telemetry_is_handled_but_not_advertised() {
         for (const std::int16_t key : {std::int16_t{71}, std::int16_t{72}}) {
             const auto* api = node::find_api(broker::broker_apis(), key);
-            QVERIFY(api && !api->advertised);
+            QVERIFY(api);
+            QVERIFY(!api->advertised);
         }
     }
     void produce_is_advertised_from_zero_for_old_librdkafka() {

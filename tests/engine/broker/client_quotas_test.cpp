@@ -26,7 +26,8 @@ private slots:
             now += window.use(700, 1000, now) + std::chrono::milliseconds(10);
         }
         const double rate = sent / std::chrono::duration<double>(now - begun).count();
-        QVERIFY2(rate > 900 && rate < 1100, qPrintable(QString::number(rate)));
+        QCOMPARE_GT(rate, 900);
+        QCOMPARE_LT(rate, 1100);
     }
 };
 

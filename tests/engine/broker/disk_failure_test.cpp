@@ -32,7 +32,7 @@ struct DiskFailureFixture : NodeFixture {
         new_topic.replication_factor = num_brokers;
         new_topic.configs = {{"min.insync.replicas", "2"}};
         const auto created = run(client().create_topic(new_topic));
-        QVERIFY2(created, created ? "" : created.error().detail.c_str());
+        QVERIFY(created);
         write_to_all_partitions();
     }
     /// Produces one record to each partition with acks=all.
@@ -43,7 +43,7 @@ struct DiskFailureFixture : NodeFixture {
             record.partition = index;
             record.value.emplace(10, base::Byte{'x'});
             const auto produced = run(client().produce_one(record));
-            QVERIFY2(produced, produced ? "" : produced.error().detail.c_str());
+            QVERIFY(produced);
         }
         ++written;
     }
@@ -87,7 +87,7 @@ private slots:
     void a_broker_with_a_full_disk_leaves_the_isr_and_rejoins_when_space_is_freed() {
         DiskFailureFixture rig;
         rig.create_topic();
-        QVERIFY(rig.led_by(2) > 0);
+        QCOMPARE_GT(rig.led_by(2), 0);
         rig.set_disk(2, full());
         rig.write_to_all_partitions();
         QTRY_VERIFY_WITH_TIMEOUT(rig.in_sync(2), wait_timeout_ms);
@@ -148,7 +148,7 @@ private slots:
         };
         QTRY_VERIFY_WITH_TIMEOUT(one_is_left(), wait_timeout_ms);
         const auto ends = rig.run(rig.client().list_offsets("orders", {}, client::latest));
-        QVERIFY2(ends, ends ? "" : ends.error().detail.c_str());
+        QVERIFY(ends);
         QCOMPARE(ends->size(), static_cast<std::size_t>(partition_count));
         for (const auto& end : *ends) QCOMPARE(end.offset, std::int64_t{1});
         for (std::int32_t id = 1; id <= num_brokers; ++id) rig.set_disk(id);

@@ -83,8 +83,8 @@ private slots:
         for (int i = 0; i < 3; ++i) QCOMPARE(rig.produce(400'000), std::int16_t{0});
         wire::FetchResponse response;
         QVERIFY(rig.call(1, fetch_of(mib, mib), response, 12));
-        QVERIFY(bytes_in(response) > 800'000);
-        QVERIFY(bytes_in(response) < mib);
+        QCOMPARE_GT(bytes_in(response), 800'000);
+        QCOMPARE_LT(bytes_in(response), mib);
     }
 
     void min_bytes_is_capped_at_max_bytes() {
@@ -95,7 +95,7 @@ private slots:
         request.max_bytes = 900'000;
         wire::FetchResponse response;
         QVERIFY(rig.call(1, request, response, 12));
-        QVERIFY(bytes_in(response) > 800'000);
+        QCOMPARE_GT(bytes_in(response), 800'000);
     }
 
     void a_fetch_is_not_delayed_at_a_segment_boundary() {
@@ -104,7 +104,7 @@ private slots:
         for (int i = 0; i < 3; ++i) QCOMPARE(rig.produce(400'000), std::int16_t{0});
         wire::FetchResponse response;
         QVERIFY(rig.call(1, fetch_of(50 * mib, 20 * mib), response, 12));
-        QVERIFY(bytes_in(response) > 1'200'000);
+        QCOMPARE_GT(bytes_in(response), 1'200'000);
     }
 
     void a_delayed_fetch_counts_each_partition_only_up_to_its_limit() {
@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(rig.produce(100'000, 0), std::int16_t{0});
         auto connection = rig.run(
             client::Connection::connect(rig.client_context(), rig.endpoint(1), client::ConnectionOptions()));
-        QVERIFY(connection.has_value());
+        QVERIFY(connection);
         // Each partition counts for at most 150,000 bytes, so the first alone never reaches 200,000.
         wire::FetchResponse response;
         std::optional<base::Result<>> result;
@@ -124,8 +124,8 @@ private slots:
         for (int i = 0; i < 3; ++i) QCOMPARE(rig.produce(100'000, 0), std::int16_t{0});
         QVERIFY(!result);
         while (!result) QCOMPARE(rig.produce(60'000, 1), std::int16_t{0});
-        QVERIFY(result->has_value());
-        QVERIFY(response.responses.at(0).partitions.at(1).records.size() > 0);
+        QVERIFY(*result);
+        QCOMPARE_GT(response.responses.at(0).partitions.at(1).records.size(), 0);
     }
 
     // One released client sends -1 as a batch's max timestamp, and others send the first record's timestamp.
@@ -142,7 +142,7 @@ private slots:
             records::set_max_timestamp(batch.writable(), claimed, false);
             QCOMPARE(rig.produce(std::move(batch)), std::int16_t{0});
             const auto found = rig.run(rig.client().list_offsets("orders", {0}, 2500));
-            QVERIFY(found.has_value());
+            QVERIFY(found);
             QCOMPARE(found->at(0).offset, std::int64_t{1});
             QCOMPARE(found->at(0).timestamp, std::int64_t{3000});
             const auto latest = rig.run(rig.client().list_offsets("orders", {0}, client::max_timestamp));

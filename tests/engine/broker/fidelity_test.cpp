@@ -65,10 +65,11 @@ private slots:
         const QByteArray page = file.readAll();
         file.close();
         const qsizetype from = page.indexOf(begin) + begin.size(), to = page.indexOf(end);
-        QVERIFY(from >= begin.size() && to >= from);
+        QCOMPARE_GE(from, begin.size());
+        QCOMPARE_GE(to, from);
         if (qEnvironmentVariableIsSet("RIPARIUM_REGENERATE")) {
             QVERIFY(file.open(QIODevice::WriteOnly));
-            QVERIFY(file.write(page.left(from) + api_table_markdown() + page.mid(to)) > 0);
+            QCOMPARE_GT(file.write(page.left(from) + api_table_markdown() + page.mid(to)), 0);
             return;
         }
         const QList<QByteArray> documented = page.mid(from, to - from).split('\n');

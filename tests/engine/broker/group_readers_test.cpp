@@ -30,7 +30,7 @@ struct GroupReaderFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 2;
         new_topic.replication_factor = replicas_;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
+        QVERIFY(run(client().create_topic(new_topic)));
         write(4);
     }
     void write(int each) {
@@ -39,7 +39,7 @@ struct GroupReaderFixture : NodeFixture {
             record.topic = "orders";
             record.partition = i % 2;
             record.value = std::vector<base::Byte>(1, 'x');
-            QVERIFY(run(client().produce_one(record)).has_value());
+            QVERIFY(run(client().produce_one(record)));
         }
     }
     template <class Condition>
@@ -96,7 +96,7 @@ private slots:
         Member few(rig, false);
         few.remaining = 3;
         QVERIFY(rig.run_until([&] { return few.result.has_value(); }));
-        QVERIFY(few.result->has_value());
+        QVERIFY(*few.result);
         QCOMPARE(rig.committed(), std::int64_t{3});
         Member rest(rig, false);
         QVERIFY(rig.run_until([&] { return rest.result.has_value(); }));
@@ -119,14 +119,14 @@ private slots:
         QCOMPARE(event.group, std::string("readers"));
         QCOMPARE(event.coordinator, 1);
         QCOMPARE(event.assignor, std::string("range"));
-        QVERIFY(event.pause_ms < readers_timeout_ms);
-        QVERIFY(event.members.at(0).cause == api::GroupCause::joined);
+        QCOMPARE_LT(event.pause_ms, readers_timeout_ms);
+        QCOMPARE(event.members.at(0).cause, api::GroupCause::joined);
         QCOMPARE(event.members.at(0).after.at("orders").size(), std::size_t{1});
         QCOMPARE(event.members.at(1).before.at("orders").size(), std::size_t{2});
 
         second.reader.stop();
         QVERIFY(rig.run_until([&] { return second.result.has_value() && rebalances().size() == 3; }));
-        QVERIFY(rebalances().back().members.at(0).cause == api::GroupCause::left);
+        QCOMPARE(rebalances().back().members.at(0).cause, api::GroupCause::left);
         QCOMPARE(rebalances().back().members.at(0).client_reason,
                  std::string("the consumer is being closed"));
         first.reader.stop();
@@ -144,7 +144,7 @@ private slots:
         rig.kill(coordinator);
         QVERIFY(rig.run_until([&] { return !takeovers().empty(); }));
         QCOMPARE(takeovers().back().members, 1);
-        QVERIFY(takeovers().back().coordinator != coordinator);
+        QCOMPARE_NE(takeovers().back().coordinator, coordinator);
         rig.write(1);
         QVERIFY(rig.run_until([&] { return member.seen.size() == 10; }));
         member.reader.stop();

@@ -29,7 +29,7 @@ struct BrokerGroupFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = 1;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
+        QVERIFY(run(client().create_topic(new_topic)));
     }
     /// Returns -1 if no coordinator is available.
     std::int32_t coordinator(const std::string& group, std::int32_t broker_id) {
@@ -74,7 +74,7 @@ private slots:
         BrokerGroupFixture rig(3, {{"min.insync.replicas", "2"}});
         rig.create_topic();
         const std::int32_t first = rig.coordinator("readers", 1);
-        QVERIFY(first > 0);
+        QCOMPARE_GT(first, 0);
         QCOMPARE(rig.commit("readers", first, 7), ErrorCode::none);
         QCOMPARE(rig.committed("readers", first), std::int64_t{7});
         const std::int32_t other = first % 3 + 1;
@@ -174,7 +174,7 @@ private slots:
     void the_offsets_topic_follows_the_broker_config() {
         BrokerGroupFixture rig(3, {{"offsets.topic.num.partitions", "7"}});
         rig.create_topic();
-        QVERIFY(rig.coordinator("readers", 1) > 0);
+        QCOMPARE_GT(rig.coordinator("readers", 1), 0);
         const auto topic =
             rig.on_loop([&] { return *rig.broker(1).image().topic(std::string_view(offsets_topic)); });
         QCOMPARE(topic.partitions.size(), std::size_t{7});

@@ -33,13 +33,13 @@ struct SizeLimitsFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = 1;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
+        QVERIFY(run(client().create_topic(new_topic)));
         for (const std::int8_t type : {std::int8_t{0}, std::int8_t{1}}) {
             wire::FindCoordinatorRequest request;
             request.key_type = type;
             request.coordinator_keys = {max_length_name};
             wire::FindCoordinatorResponse response;
-            QVERIFY(call(1, request, response, 5).has_value());
+            QVERIFY(call(1, request, response, 5));
             QCOMPARE(response.coordinators.at(0).node_id, 1);
         }
     }
@@ -130,12 +130,12 @@ private slots:
         wire::DescribeGroupsRequest describe;
         describe.groups = {""};
         wire::DescribeGroupsResponse described;
-        QVERIFY(rig.call(1, describe, described, 5).has_value());
+        QVERIFY(rig.call(1, describe, described, 5));
         QCOMPARE(described.groups.at(0).group_state, std::string("Empty"));
         wire::DeleteGroupsRequest remove;
         remove.groups_names = {""};
         wire::DeleteGroupsResponse removed;
-        QVERIFY(rig.call(1, remove, removed, 2).has_value());
+        QVERIFY(rig.call(1, remove, removed, 2));
         QCOMPARE(removed.results.at(0).error_code, std::int16_t{0});
         QCOMPARE(rig.committed(""), std::int64_t{-1});
     }

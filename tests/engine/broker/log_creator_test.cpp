@@ -119,11 +119,13 @@ private slots:
             for (Partition& orders : rig.partitions) QVERIFY(orders.awaits_folder());
         });
         rig.loop.run([&] {
-            for (const Partition& orders : rig.partitions)
-                QVERIFY(orders.has_staged() && !rig.has_folder(orders));
+            for (const Partition& orders : rig.partitions) {
+                QVERIFY(orders.has_staged());
+                QVERIFY(!rig.has_folder(orders));
+            }
         });
         rig.release_pool.set_value();
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == folder_count, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), folder_count, 20'000);
         rig.loop.run([&] {
             for (Partition* orders : rig.done) {
                 QVERIFY(!orders->awaits_folder());
@@ -136,7 +138,7 @@ private slots:
     void the_created_folder_matches_one_created_by_the_log_itself() {
         LogCreatorFixture rig;
         rig.loop.run([&] { QVERIFY(rig.leader_with_a_batch(0).awaits_folder()); });
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == 1, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
         rig.loop.run([&] {
             rig.write(rig.partitions[0]);
             rig.context->creator = nullptr;
@@ -145,7 +147,7 @@ private slots:
             rig.write(other);
             const auto files = rig.files_of(rig.partitions[0]);
             QCOMPARE(files.size(), std::size_t{3});
-            QVERIFY(files == rig.files_of(other));
+            QCOMPARE(files, rig.files_of(other));
         });
     }
 
@@ -158,7 +160,7 @@ private slots:
                 if (orders.name().partition.value != 7) rig.creator->cancel_job(orders);
         });
         rig.release_pool.set_value();
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == 1, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
         for (const Partition& orders : rig.partitions)
             QCOMPARE(rig.has_folder(orders), orders.name().partition.value == 7);
     }
@@ -182,7 +184,7 @@ private slots:
         LogCreatorFixture rig;
         rig.disk.set(rig.folder, {.full = true});
         rig.loop.run([&] { QVERIFY(rig.leader_with_a_batch(0).awaits_folder()); });
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == 1, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
         Partition& orders = rig.partitions[0];
         rig.loop.run([&] {
             QVERIFY(!orders.awaits_folder());
@@ -195,7 +197,7 @@ private slots:
                                 {.acks = 1, .version = 12, .waiter = 2, .deadline = rig.clock.now()});
             QVERIFY(orders.awaits_folder());
         });
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == 2, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), 2, 20'000);
         rig.loop.run([&] { rig.write(orders); });
         QCOMPARE(rig.error_codes.back(), ErrorCode::none);
         QCOMPARE(orders.log_end(), Offset(1));
@@ -215,7 +217,7 @@ private slots:
             QCOMPARE(orders.high_watermark(), Offset(0));
         });
         rig.release_pool.set_value();
-        QTRY_VERIFY_WITH_TIMEOUT(done(rig) == 1, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
         rig.loop.run([&] {
             const auto replicated = orders.append_fetched(orders.fetch_state(), fetched_batch());
             QVERIFY(!replicated.awaits_folder);

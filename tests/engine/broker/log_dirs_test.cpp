@@ -71,7 +71,8 @@ private slots:
         QVERIFY(dir);
         QCOMPARE(dir->error_code, std::int16_t{0});
         QCOMPARE(dir->log_dir, rig.config(1).folder.string());
-        QVERIFY(dir->total_bytes >= dir->usable_bytes && dir->usable_bytes > 0);
+        QCOMPARE_GE(dir->total_bytes, dir->usable_bytes);
+        QCOMPARE_GT(dir->usable_bytes, 0);
         QVERIFY(!dir->is_cordoned);
     }
 

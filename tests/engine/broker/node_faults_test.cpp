@@ -5,8 +5,8 @@
 #include "kafka/controller/controller.h"
 #include "kafka/node/disk_pool.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "platform/posix_disk.h"
 #include "kafka/wire/messages/metadata.h"
+#include "platform/posix_disk.h"
 #include "support/process_range.h"
 #include "support/scripted_broker.h"
 #include "support/test_program.h"
@@ -114,7 +114,7 @@ public:
         topic.partitions = 1;
         topic.replication_factor = 1;
         const auto created = test_support::run(context, fresh_client().create_topic(topic));
-        QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+        QVERIFY(created);
     }
     client::ProducerRecord record(std::string value) {
         client::ProducerRecord request;
@@ -178,20 +178,20 @@ private slots:
     void a_killed_broker_restarts_on_its_address_with_all_acknowledged_records() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        for (int i = 0; i < 5; ++i) QVERIFY(rig.produce().has_value());
+        for (int i = 0; i < 5; ++i) QVERIFY(rig.produce());
         for (int round = 0; round < 3; ++round) {
             rig.kill(rig.broker);
             const auto started = rig.start_broker();
-            QVERIFY2(started.has_value(), started ? "" : started.error().detail.c_str());
+            QVERIFY(started);
             QTRY_COMPARE(rig.end_offset(), std::int64_t{5 + round});
-            QVERIFY(rig.produce().has_value());
+            QVERIFY(rig.produce());
         }
     }
 
     void a_killed_broker_leaves_no_clean_shutdown_marker_and_stops_serving() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         rig.kill(rig.broker);
         QVERIFY(!rig.real.exists(rig.broker_config.folder / ".kafka_cleanshutdown"));
         rig.options.operation_timeout = 50ms;
@@ -207,7 +207,7 @@ private slots:
         for (int round = 0; round < 5; ++round) {
             rig.fresh_client();
             for (int i = 0; i <= round; ++i) {
-                QVERIFY(rig.produce().has_value());
+                QVERIFY(rig.produce());
                 ++acknowledged;
             }
             Attempt interrupted(rig, rig.record("perhaps"));
@@ -216,8 +216,8 @@ private slots:
             rig.client->close();
             QVERIFY(interrupted.ended(20s));
             if (*interrupted.result) ++acknowledged;
-            QVERIFY(rig.start_broker().has_value());
-            QTRY_VERIFY(rig.end_offset() >= acknowledged);
+            QVERIFY(rig.start_broker());
+            QTRY_COMPARE_GE(rig.end_offset(), acknowledged);
         }
     }
 
@@ -225,43 +225,43 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         rig.kill(rig.controller);
-        QVERIFY(rig.produce().has_value());
-        QVERIFY(rig.start_controller().has_value());
+        QVERIFY(rig.produce());
+        QVERIFY(rig.start_controller());
         client::NewTopic topic;
         topic.name = "more";
         topic.partitions = 1;
         topic.replication_factor = 1;
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(topic));
-        QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+        QVERIFY(created);
     }
 
     void a_frozen_broker_responds_only_after_it_is_thawed() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         rig.loop.run([&] { rig.broker->freeze(); });
         Attempt attempt(rig, rig.record("late"));
         QVERIFY(!attempt.ended(100ms));
         rig.loop.run([&] { rig.broker->thaw(); });
         QVERIFY(attempt.ended(20s));
-        QVERIFY(attempt.result->has_value());
+        QVERIFY(*attempt.result);
         QTRY_COMPARE(rig.end_offset(), std::int64_t{2});
     }
 
     void a_frozen_broker_can_be_killed() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         rig.loop.run([&] { rig.broker->freeze(); });
         rig.kill(rig.broker);
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_broker());
         QTRY_COMPARE(rig.end_offset(), std::int64_t{1});
     }
 
     void a_broker_can_be_killed_during_shutdown() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         const auto done = std::make_shared<std::promise<void>>();
         rig.loop.run([&] {
             rig.broker->stop([] {});
@@ -269,7 +269,7 @@ private slots:
         });
         done->get_future().wait();
         rig.loop.run([&] { rig.broker.reset(); });
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_broker());
         QTRY_COMPARE(rig.end_offset(), std::int64_t{1});
     }
 
@@ -281,14 +281,14 @@ private slots:
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::fenced);
         rig.links.heal();
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::online);
-        QVERIFY(rig.produce().has_value());
-        QVERIFY(rig.links.counter(broker_az, controller_az) > 0);
+        QVERIFY(rig.produce());
+        QCOMPARE_GT(rig.links.counter(broker_az, controller_az), 0);
     }
 
     void a_full_disk_rejects_writes_until_space_is_freed() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         storage::DiskFault full;
         full.full = true;
         rig.disk.set(rig.broker_config.folder, full);
@@ -298,9 +298,9 @@ private slots:
         QVERIFY(!refused.has_value());
         rig.options.operation_timeout = 20s;
         rig.fresh_client();
-        QVERIFY(rig.end_offset() == 1); // Reads still work.
+        QCOMPARE(rig.end_offset(), 1); // Reads still work.
         rig.disk.heal(rig.broker_config.folder);
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         QCOMPARE(rig.end_offset(), std::int64_t{2});
     }
 
@@ -321,27 +321,27 @@ private slots:
         later.partitions = 1;
         later.replication_factor = 1;
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(later));
-        QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+        QVERIFY(created);
         const auto known = [&](std::string_view name) {
             bool found = false;
             rig.loop.run([&] { found = rig.broker->image().topic(name) != nullptr; });
             return found;
         };
         QTRY_VERIFY(known("later"));
-        QTRY_VERIFY(fetches().failed_writes >= 3);
+        QTRY_COMPARE_GE(fetches().failed_writes, 3);
         QCOMPARE(fetches().connections, connections);
         rig.disk.heal(rig.broker_config.folder);
         const std::uint64_t refused = fetches().failed_writes;
         later.name = "last";
-        QVERIFY(test_support::run(rig.context, rig.fresh_client().create_topic(later)).has_value());
+        QVERIFY(test_support::run(rig.context, rig.fresh_client().create_topic(later)));
         QTRY_VERIFY(known("last"));
-        QVERIFY(fetches().failed_writes <= refused + 1); // One write may have been in flight.
+        QCOMPARE_LE(fetches().failed_writes, refused + 1); // One write may have been in flight.
         QCOMPARE(fetches().connections, connections);
         // All metadata is on disk now, so it survives killing both nodes.
         rig.kill(rig.controller);
         rig.kill(rig.broker);
-        QVERIFY(rig.start_controller().has_value());
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_controller());
+        QVERIFY(rig.start_broker());
         QTRY_VERIFY(known("later") && known("last"));
     }
 
@@ -350,7 +350,7 @@ private slots:
         rig.create_topic();
         rig.kill(rig.broker);
         rig.broker_config.settings["metadata.log.max.record.bytes.between.snapshots"] = "2000";
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_broker());
         const auto folder = rig.broker_config.folder / "__cluster_metadata-0";
         const auto snapshots = [&] {
             std::vector<std::string> names;
@@ -370,7 +370,7 @@ private slots:
         for (int i = 0; i < 20; ++i) {
             topic.name = "topic-" + std::to_string(i);
             const auto created = test_support::run(rig.context, rig.client->create_topic(topic));
-            QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+            QVERIFY(created);
         }
         QTRY_COMPARE(topics(), std::size_t{21});
         // Older snapshots are deleted.
@@ -380,11 +380,11 @@ private slots:
         }));
         rig.kill(rig.controller); // The broker must load the metadata from its own disk.
         rig.kill(rig.broker);
-        QVERIFY(rig.start_controller().has_value());
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_controller());
+        QVERIFY(rig.start_broker());
         QTRY_COMPARE(topics(), std::size_t{21});
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::online);
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
     }
 
     void a_starting_broker_queues_requests_until_it_has_metadata() {
@@ -392,11 +392,11 @@ private slots:
         rig.create_topic();
         rig.kill(rig.broker);
         rig.kill(rig.controller);
-        QVERIFY(rig.start_broker().has_value());
+        QVERIFY(rig.start_broker());
         auto connected = test_support::run(
             rig.context,
             client::Connection::connect(rig.context, rig.broker_config.endpoint, rig.connection));
-        QVERIFY(connected.has_value());
+        QVERIFY(connected);
         wire::MetadataRequest request;
         request.topics.emplace().emplace_back().name = "orders";
         wire::MetadataResponse response;
@@ -412,10 +412,11 @@ private slots:
         };
         QTRY_COMPARE(arrived(), std::size_t{1});
         QVERIFY(!result);
-        QVERIFY(rig.start_controller().has_value());
+        QVERIFY(rig.start_controller());
         while (!result && rig.context.run_one() > 0) {
         }
-        QVERIFY(result && result->has_value());
+        QVERIFY(result);
+        QVERIFY(*result);
         QCOMPARE(response.topics.size(), std::size_t{1});
         QCOMPARE(response.topics[0].error_code, std::int16_t{0});
         QCOMPARE(response.topics[0].partitions.size(), std::size_t{1});
@@ -433,7 +434,7 @@ private slots:
         later.partitions = 1;
         later.replication_factor = 1;
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(later));
-        QVERIFY2(created.has_value(), created ? "" : created.error().detail.c_str());
+        QVERIFY(created);
         QCOMPARE(rig.observer.fenced.load(), fenced);
         QCOMPARE(rig.observer.state.load(), api::NodeState::online);
     }
@@ -441,7 +442,7 @@ private slots:
     void a_slow_disk_delays_its_node_but_not_the_event_loop() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         storage::DiskFault slow;
         slow.latency = 2s;
         rig.disk.set(rig.broker_config.folder, slow);
@@ -451,29 +452,29 @@ private slots:
         for (int turns = 0; turns < 100; ++turns) rig.loop.run([] {});
         QVERIFY(!attempt.ended(10ms)); // A hundred loop iterations took less time than one write.
         QVERIFY(attempt.ended(20s));
-        QVERIFY(attempt.result->has_value());
-        QVERIFY(std::chrono::steady_clock::now() - before >= 2s);
+        QVERIFY(*attempt.result);
+        QCOMPARE_GE(std::chrono::steady_clock::now() - before, 2s);
         rig.disk.heal(rig.broker_config.folder);
     }
 
     void power_loss_drops_the_unsynced_tail_and_keeps_the_rest() {
         NodeFaultsFixture rig;
         rig.create_topic();
-        QVERIFY(rig.produce().has_value());
+        QVERIFY(rig.produce());
         const auto log = rig.broker_config.folder / "orders-0" / "00000000000000000000.log";
         // The first record is synced within 100 ms. Later records may still be unsynced when the power fails.
         QVERIFY(rig.real.exists(log));
-        for (int i = 0; i < 20; ++i) QVERIFY(rig.produce().has_value());
+        for (int i = 0; i < 20; ++i) QVERIFY(rig.produce());
         rig.kill(rig.broker);
         const auto lost = rig.disk.power_loss(rig.broker_config.folder);
-        QVERIFY2(lost.has_value(), lost ? "" : lost.error().detail.c_str());
+        QVERIFY(lost);
         const auto started = rig.start_broker();
-        QVERIFY2(started.has_value(), started ? "" : started.error().detail.c_str());
-        QTRY_VERIFY(rig.end_offset() >= 0);
+        QVERIFY(started);
+        QTRY_COMPARE_GE(rig.end_offset(), 0);
         const std::int64_t left = rig.end_offset();
-        QVERIFY(left <= 21);
+        QCOMPARE_LE(left, 21);
         const auto produced = rig.produce();
-        QVERIFY(produced.has_value());
+        QVERIFY(produced);
         QCOMPARE(produced->offset, left);
     }
 };

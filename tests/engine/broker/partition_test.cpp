@@ -53,13 +53,13 @@ struct Node {
     void checkpoint() {
         if (!partition->log()) return;
         const std::vector rows{broker::checkpoint_row(*partition)};
-        QVERIFY(dir->checkpoint_job(rows)().has_value());
+        QVERIFY(dir->checkpoint_job(rows)());
     }
     /// Flushes the log so that its contents survive power loss.
     void sync() {
         auto job = partition->log()->flush_job();
         if (!job.run) return;
-        QVERIFY(job.run().has_value());
+        QVERIFY(job.run());
         partition->log()->flushed(job.mark);
     }
     Offset end() const { return partition->log_end(); }
@@ -181,7 +181,7 @@ private slots:
         QCOMPARE(done.records, 5);
         QCOMPARE(content(pair.two), content(pair.one));
         QVERIFY(!content(pair.two).empty());
-        QVERIFY(pair.completed.empty());
+        VERIFY_EMPTY(pair.completed);
     }
     void acks_all_completes_on_the_followers_next_fetch() {
         LeaderFollowerFixture pair;
@@ -189,7 +189,7 @@ private slots:
         QVERIFY(!effects.high_watermark_moved);
         QCOMPARE(effects.readable_bytes, 0);
         pair.fetch(pair.two, pair.one);
-        QVERIFY(pair.completed.empty());
+        VERIFY_EMPTY(pair.completed);
         const auto done = pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.completed.size(), std::size_t{1});
         QCOMPARE(pair.completed[0].code, ErrorCode::none);
@@ -218,7 +218,7 @@ private slots:
         const auto done = pair.two.partition->append_fetched(state, response);
         QCOMPARE(done.code, ErrorCode::corrupt_message);
         QCOMPARE(pair.two.end().value, 3);
-        QVERIFY(pair.two.partition->follower()->fetch_at() > pair.clock.now());
+        QCOMPARE_GT(pair.two.partition->follower()->fetch_at(), pair.clock.now());
         QCOMPARE(pair.fetch(pair.two, pair.one).code, ErrorCode::none);
         QCOMPARE(content(pair.two), content(pair.one));
     }
@@ -283,7 +283,7 @@ private slots:
         pair.produce(pair.one, 2);
         QVERIFY(pair.stage(pair.one, 2).waits);
         pair.elect(1, 1);
-        QVERIFY(pair.completed.empty());
+        VERIFY_EMPTY(pair.completed);
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.completed.size(), std::size_t{2});
@@ -311,7 +311,7 @@ private slots:
         LeaderFollowerFixture pair;
         pair.elect(1, 1, {1});
         pair.produce(pair.one, 10, 1);
-        QVERIFY(pair.one.partition->delete_records(4).has_value());
+        QVERIFY(pair.one.partition->delete_records(4));
         const auto done = pair.fetch(pair.two, pair.one);
         QVERIFY(done.truncated);
         QCOMPARE(pair.two.end().value, 4);
@@ -325,7 +325,7 @@ private slots:
         pair.produce(pair.one, 6);
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
-        QVERIFY(pair.one.partition->delete_records(5).has_value());
+        QVERIFY(pair.one.partition->delete_records(5));
         QCOMPARE(pair.one.partition->leader()->low_watermark().value, 0);
         pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.two.partition->log_start().value, 5);
@@ -380,8 +380,8 @@ private slots:
         pair.produce(pair.one, 2);
         pair.two.disk.fail_operation(1);
         const auto done = pair.fetch(pair.two, pair.one);
-        QVERIFY(done.code != ErrorCode::none);
-        QVERIFY(pair.two.partition->follower()->fetch_at() > pair.clock.now());
+        QCOMPARE_NE(done.code, ErrorCode::none);
+        QCOMPARE_GT(pair.two.partition->follower()->fetch_at(), pair.clock.now());
         QCOMPARE(pair.two.end().value, 2);
         pair.two.disk.heal();
         pair.fetch(pair.two, pair.one);

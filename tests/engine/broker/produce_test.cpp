@@ -23,7 +23,7 @@ struct OneBroker : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = 1;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
+        QVERIFY(run(client().create_topic(new_topic)));
     }
     ErrorCode produce(const records::BatchOptions& options, std::optional<std::string> transaction = {}) {
         records::BatchBuilder builder(options);

@@ -25,7 +25,7 @@ struct BrokerQuotaFixture : NodeFixture {
 
     void limit(const client::ClientQuotaEntity& owner, const std::string& key, double value) {
         QTRY_VERIFY_WITH_TIMEOUT(ready(), quotas_timeout_ms);
-        QVERIFY(run(client::alter_quota(client(), owner, {{key, value}})).has_value());
+        QVERIFY(run(client::alter_quota(client(), owner, {{key, value}})));
         const auto known = [this] { return !broker(1).image().quotas().empty(); };
         QTRY_VERIFY_WITH_TIMEOUT(on_loop(known), quotas_timeout_ms);
     }
@@ -70,15 +70,15 @@ private slots:
         QCOMPARE(first.wait_ms, 0);
         const auto refused = rig.create("second", 1, 7);
         QCOMPARE(refused.code, ErrorCode::throttling_quota_exceeded);
-        QVERIFY2(refused.wait_ms > 10'000 && refused.wait_ms <= 19'000,
-                 qPrintable(QString::number(refused.wait_ms)));
+        QCOMPARE_GT(refused.wait_ms, 10'000);
+        QCOMPARE_LE(refused.wait_ms, 19'000);
         const auto older = rig.create("second", 1, 5); // Version 5 predates THROTTLING_QUOTA_EXCEEDED.
         QCOMPARE(older.code, ErrorCode::none);
-        QVERIFY(older.wait_ms > 10'000);
+        QCOMPARE_GT(older.wait_ms, 10'000);
         wire::DeleteTopicsRequest removal;
         removal.topics.emplace_back().name = "first";
         wire::DeleteTopicsResponse removed;
-        QVERIFY(rig.call(1, removal, removed, 6).has_value());
+        QVERIFY(rig.call(1, removal, removed, 6));
         QCOMPARE(static_cast<ErrorCode>(removed.responses.at(0).error_code),
                  ErrorCode::throttling_quota_exceeded);
     }
@@ -88,11 +88,12 @@ private slots:
         rig.limit({{"client-id", "busy"}}, "request_percentage", 1e-6);
         const auto busy = rig.connect("busy");
         const auto other = rig.connect("other");
-        QVERIFY(busy && other);
+        QVERIFY(busy);
+        QVERIFY(other);
         const auto began = std::chrono::steady_clock::now();
         QVERIFY(rig.responds(*busy)); // Uses up an hour's quota.
         QVERIFY(rig.responds(*busy)); // Throttled for the maximum of one second.
-        QVERIFY(std::chrono::steady_clock::now() - began > std::chrono::milliseconds(900));
+        QCOMPARE_GT(std::chrono::steady_clock::now() - began, std::chrono::milliseconds(900));
         QVERIFY(rig.responds(*other));
         QVERIFY(rig.responds(*other));
     }
@@ -108,15 +109,14 @@ private slots:
         client::NewTopic topic;
         topic.name = "orders";
         topic.partitions = topic.replication_factor = 1;
-        QVERIFY(rig.run(admin.create_topic(topic)).has_value());
+        QVERIFY(rig.run(admin.create_topic(topic)));
         client::ProducerRecord record;
         record.topic = "orders";
         record.value = std::vector<base::Byte>(100);
-        QVERIFY(rig.run(admin.produce_one(record)).has_value()); // Throttles produce for a minute or more.
-        for (int i = 0; i < 3; ++i) QVERIFY(rig.run(client::describe_quotas(admin)).has_value());
+        QVERIFY(rig.run(admin.produce_one(record))); // Throttles produce for a minute or more.
+        for (int i = 0; i < 3; ++i) QVERIFY(rig.run(client::describe_quotas(admin)));
         QVERIFY(rig.run(client::alter_quota(admin, {{"client-id", std::nullopt}},
-                                            {{"producer_byte_rate", std::nullopt}}))
-                    .has_value());
+                                            {{"producer_byte_rate", std::nullopt}})));
     }
 
     void exceeding_the_connection_creation_rate_throttles_the_address() {
@@ -124,7 +124,8 @@ private slots:
         rig.limit({{"ip", std::nullopt}}, "connection_creation_rate", 1);
         std::vector<std::shared_ptr<client::Connection>> all;
         for (int i = 0; i < 40; ++i) all.push_back(rig.connect("eager"));
-        QVERIFY(all.front() && all.back());
+        QVERIFY(all.front());
+        QVERIFY(all.back());
         QVERIFY(rig.responds(*all.front()));
         QVERIFY(!rig.responds(*all.back(), throttle_threshold));
     }

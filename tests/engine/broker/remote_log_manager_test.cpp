@@ -104,7 +104,8 @@ private slots:
     void a_replicated_topic_is_tiered_disabled_and_deleted_while_a_broker_is_down() {
         Cluster rig(3);
         rig.stop(3);
-        QVERIFY(rig.create_topic(3) && rig.produce_and_offload());
+        QVERIFY(rig.create_topic(3));
+        QVERIFY(rig.produce_and_offload());
         QCOMPARE(rig.partition(tiered_broker::metadata_topic, 49).value().replicas.size(), std::size_t{3});
         rig.start(3);
         QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1) && rig.offloaded(2) && rig.offloaded(3), timeout);
@@ -118,7 +119,8 @@ private slots:
         };
         QVERIFY(set_tiering("false"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
-        QVERIFY(set_tiering("true") && rig.produce_and_offload());
+        QVERIFY(set_tiering("true"));
+        QVERIFY(rig.produce_and_offload());
         QVERIFY(rig.run(rig.client().delete_topic("orders")));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
     }
@@ -133,9 +135,10 @@ private slots:
         const auto set = [&](const std::string& topic, const char* key, const char* value) {
             return rig.run(rig.client().alter_topic_config(topic, {{key, value}})).has_value();
         };
-        QVERIFY(rig.create_topic(3) && set("orders", "local.retention.ms", "-2") &&
-                set("orders", "segment.bytes", "1048576") &&
-                set("orders", "remote.log.delete.on.disable", "true"));
+        QVERIFY(rig.create_topic(3));
+        QVERIFY(set("orders", "local.retention.ms", "-2"));
+        QVERIFY(set("orders", "segment.bytes", "1048576"));
+        QVERIFY(set("orders", "remote.log.delete.on.disable", "true"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.on_loop([&] {
             return std::ranges::all_of(std::array{1, 2}, [&](std::int32_t id) {
                 const broker::Partition* orders = rig.replica(id, "orders", 0);
@@ -144,15 +147,18 @@ private slots:
         }),
                                  timeout);
         // One closed segment is in both tiers.
-        QVERIFY(rig.produce("orders", 600'000) && rig.produce("orders", 600'000));
+        QVERIFY(rig.produce("orders", 600'000));
+        QVERIFY(rig.produce("orders", 600'000));
         QTRY_COMPARE_WITH_TIMEOUT(rig.remote().segments, 1, timeout);
         // A late search for orphans would hold back the deletion below.
-        QTRY_VERIFY_WITH_TIMEOUT(rig.memory->prefix_listings > 0, timeout);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(rig.memory->prefix_listings, 0, timeout);
 
         QVERIFY(set(metadata_topic, "min.insync.replicas", "3")); // Delays writes, but not reads.
-        QVERIFY(set("orders", "remote.storage.enable", "false") && both_synced(false));
+        QVERIFY(set("orders", "remote.storage.enable", "false"));
+        QVERIFY(both_synced(false));
         QVERIFY(set("orders", "local.retention.ms", "1"));
-        QVERIFY(set("orders", "remote.storage.enable", "true") && both_synced(true));
+        QVERIFY(set("orders", "remote.storage.enable", "true"));
+        QVERIFY(both_synced(true));
         // The further round trips give a wrongly started local deletion the time to finish.
         for (int round = 0; round < 20; ++round) QVERIFY(both_synced(true));
         for (const std::int32_t id : {1, 2})
@@ -165,7 +171,8 @@ private slots:
     void a_follower_joins_although_the_remote_epochs_and_snapshots_are_missing() {
         Cluster rig(2);
         rig.stop(2);
-        QVERIFY(rig.create_topic(2) && rig.produce_and_offload());
+        QVERIFY(rig.create_topic(2));
+        QVERIFY(rig.produce_and_offload());
         rig.stop(1);
         rig.start(1);
         QVERIFY(rig.produce_and_offload());
@@ -181,7 +188,9 @@ private slots:
             return rig.on_loop([&] { return rig.replica(id, "orders", 0)->log()->epochs(); });
         };
         const auto rebuilt = epochs_of(2), original = epochs_of(1);
-        QVERIFY(rebuilt.size() >= 2 && rebuilt[0] == original.at(0) && rebuilt[1] == original.at(1));
+        QCOMPARE_GE(rebuilt.size(), 2);
+        QCOMPARE(rebuilt[0], original.at(0));
+        QCOMPARE(rebuilt[1], original.at(1));
     }
 
     void metadata_is_committed_only_after_every_in_sync_replica_has_synced_it() {
@@ -210,7 +219,7 @@ private slots:
                             }));
                     });
             });
-            QTRY_VERIFY_WITH_TIMEOUT(unsynced >= 0, timeout);
+            QTRY_COMPARE_GE_WITH_TIMEOUT(unsynced, 0, timeout);
             QCOMPARE(unsynced.load(), 0);
         }
     }
@@ -223,7 +232,8 @@ private slots:
         client::NewTopic expiring;
         expiring.name = metadata_topic;
         QCOMPARE(code_of(rig.run(admin.create_topic(expiring))), invalid_config);
-        QVERIFY(rig.create_topic() && rig.produce_and_offload());
+        QVERIFY(rig.create_topic());
+        QVERIFY(rig.produce_and_offload());
         QCOMPARE(rig.on_loop([&] { return rig.broker(1).records_in().total(); }), 1);
         QCOMPARE(rig.on_loop([&] { return rig.broker(1).bytes_out().total(); }), 0);
         QCOMPARE(code_of(rig.produce(metadata_topic)), invalid_topic_exception);
@@ -240,7 +250,8 @@ private slots:
         using tiered_broker::metadata_topic;
         Cluster rig(2);
         rig.stop(1);
-        QVERIFY(rig.create_topic() && rig.produce_and_offload());
+        QVERIFY(rig.create_topic());
+        QVERIFY(rig.produce_and_offload());
         rig.kill(2);
         rig.start(1);
         QTRY_VERIFY_WITH_TIMEOUT(rig.online(1) && rig.leader(metadata_topic, 0) == -1, timeout);
@@ -251,7 +262,8 @@ private slots:
     void a_failing_store_is_reported_and_the_next_leader_replaces_the_unfinished_copy() {
         Cluster rig(1);
         rig.faults->set_fault({.unavailable = true});
-        QVERIFY(rig.create_topic() && rig.produce());
+        QVERIFY(rig.create_topic());
+        QVERIFY(rig.produce());
         QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1 &&
                                      !rig.remote().store_error.empty(),
                                  timeout);
@@ -268,7 +280,9 @@ private slots:
         const std::string quota = "remote.log.manager.copy.max.bytes.per.second";
         Cluster rig(1);
         QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1"}})));
-        QVERIFY(rig.create_topic() && rig.produce_and_offload() && rig.produce());
+        QVERIFY(rig.create_topic());
+        QVERIFY(rig.produce_and_offload());
+        QVERIFY(rig.produce());
         QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1, timeout);
         QVERIFY(!rig.offloaded(1));
         QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1000000"}})));
@@ -285,7 +299,8 @@ private slots:
         const auto submit = [&] {
             return rig.broker(1).remote_tier()->run_reader(hang, [&] { ++completed; });
         };
-        QVERIFY(rig.on_loop(submit) && rig.on_loop(submit));
+        QVERIFY(rig.on_loop(submit));
+        QVERIFY(rig.on_loop(submit));
         QVERIFY(!rig.on_loop(submit));
         rig.kill(1);
         QCOMPARE(ended.load(), 1);

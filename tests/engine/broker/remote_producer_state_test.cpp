@@ -43,8 +43,9 @@ struct CopiedLog : test::LogFixture {
         const auto custom = remote_storage::copy_segment(
             *store, segment,
             {.log = {upload.size, upload.read}, .producer_snapshot = upload.producer_snapshot}, {});
-        QVERIFY(custom && remote.add(segment) &&
-                remote.update({.id = segment.id, .custom_metadata = *custom}));
+        QVERIFY(custom);
+        QVERIFY(remote.add(segment));
+        QVERIFY(remote.update({.id = segment.id, .custom_metadata = *custom}));
     }
     base::Result<std::vector<base::Byte>> state_at(std::size_t offset) const {
         const auto epochs = storage::EpochCache::decode("0\n1\n0 0\n");

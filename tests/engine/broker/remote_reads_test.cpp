@@ -251,7 +251,7 @@ private slots:
         QCOMPARE(rig.buffered(), Buffer::max_connection_bytes);
         QCOMPARE(offsets_in(rig.consume(fetch_request({"remote"}, 4))), Offsets{4});
         while (connections.size() < 6) rig.fetch(connections.emplace_back(rig.connect()), request);
-        QVERIFY(rig.buffered() <= Buffer::max_total_bytes);
+        QCOMPARE_LE(rig.buffered(), Buffer::max_total_bytes);
         await([&] { return store->blocked == 2; });
 
         rig.run(rig.client().delete_topic("held-long")).value();

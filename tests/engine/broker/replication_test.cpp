@@ -146,8 +146,8 @@ private slots:
         QVERIFY(replicas_identical(rig, "orders", 20));
         QCOMPARE(rig.isr_size("orders", 0), std::size_t{3});
         const std::int32_t leader = rig.leader("orders", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(high_watermark(rig, other_than(leader), "orders") == 20,
-                                 replication_timeout_ms);
+        QTRY_COMPARE_WITH_TIMEOUT(high_watermark(rig, other_than(leader), "orders"), 20,
+                                  replication_timeout_ms);
         QTRY_VERIFY_WITH_TIMEOUT(rig.reports().partition(leader, "orders", 0) &&
                                      rig.reports().partition(leader, "orders", 0)->high_watermark == 20,
                                  replication_timeout_ms);
@@ -172,11 +172,11 @@ private slots:
         const auto moved = rig.reports().facts<api::LeaderChanged>();
         QCOMPARE(moved.size(), std::size_t{1});
         QCOMPARE(moved[0].from, first);
-        QVERIFY(moved[0].reason == api::LeaderChangeReason::broker_shutdown);
+        QCOMPARE(moved[0].reason, api::LeaderChangeReason::broker_shutdown);
         const auto isr = rig.reports().facts<api::IsrChanged>();
-        QVERIFY(isr.size() >= 2);
-        QVERIFY(isr.front().reason == api::IsrChangeReason::broker_shutdown);
-        QVERIFY(isr.back().reason == api::IsrChangeReason::caught_up);
+        QCOMPARE_GE(isr.size(), 2);
+        QCOMPARE(isr.front().reason, api::IsrChangeReason::broker_shutdown);
+        QCOMPARE(isr.back().reason, api::IsrChangeReason::caught_up);
         QCOMPARE(isr.back().after.size(), std::size_t{3});
     }
 
@@ -213,10 +213,10 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(rig.isr_size("orders", 0), std::size_t{3}, replication_timeout_ms);
         QVERIFY(produce_until_acked(rig, record("orders", "together")));
         const auto all = values(rig, first, "orders");
-        QVERIFY(std::ranges::find(all, "lost") == all.end());
+        QCOMPARE(std::ranges::find(all, "lost"), all.end());
         for (int i = 0; i < 50; ++i) {
-            QVERIFY(std::ranges::find(all, "before " + std::to_string(i)) != all.end());
-            QVERIFY(std::ranges::find(all, "after " + std::to_string(i)) != all.end());
+            QCOMPARE_NE(std::ranges::find(all, "before " + std::to_string(i)), all.end());
+            QCOMPARE_NE(std::ranges::find(all, "after " + std::to_string(i)), all.end());
         }
         QVERIFY(replicas_identical(rig, "orders", all.size()));
         const auto truncations = rig.reports().facts<api::ReplicaTruncated>();
@@ -238,8 +238,8 @@ private slots:
         wire::MetadataResponse response;
         QVERIFY(rig.call(other_than(first), request, response, 12));
         const std::int32_t next = response.topics[0].partitions[0].leader_id;
-        QVERIFY(next > 0);
-        QVERIFY(next != first);
+        QCOMPARE_GT(next, 0);
+        QCOMPARE_NE(next, first);
     }
 
     void metadata_names_the_new_leader_even_if_the_controller_disk_is_slow() {
@@ -256,8 +256,8 @@ private slots:
         request.topics.emplace().emplace_back().name = "orders";
         wire::MetadataResponse response;
         QVERIFY(rig.call(other_than(first), request, response, 12));
-        QVERIFY(response.topics[0].partitions[0].leader_id > 0);
-        QVERIFY(response.topics[0].partitions[0].leader_id != first);
+        QCOMPARE_GT(response.topics[0].partitions[0].leader_id, 0);
+        QCOMPARE_NE(response.topics[0].partitions[0].leader_id, first);
     }
 
     void replicas_keep_their_records_when_partition_metadata_files_are_missing() {
@@ -326,7 +326,7 @@ private slots:
         wire::FetchResponse from_follower;
         QVERIFY(rig.call(follower, request, from_follower, 12));
         QCOMPARE(from_follower.responses[0].partitions[0].error_code, std::int16_t{0});
-        QVERIFY(from_follower.responses[0].partitions[0].records.size() > 0);
+        QCOMPARE_GT(from_follower.responses[0].partitions[0].records.size(), 0);
     }
 
     void a_follower_learns_the_high_watermark_without_waiting_for_the_next_record() {

@@ -15,20 +15,20 @@ private slots:
     void a_budget_without_a_rate_never_throttles() {
         ByteBudget budget;
         budget.take(1'000'000'000, start_);
-        QVERIFY(budget.available_at(start_) <= start_);
+        QCOMPARE_LE(budget.available_at(start_), start_);
     }
     void bytes_beyond_one_second_of_credit_are_delayed() {
         ByteBudget budget;
         budget.set_rate(1000);
         budget.take(1000, start_);
-        QVERIFY(budget.available_at(start_) <= start_);
+        QCOMPARE_LE(budget.available_at(start_), start_);
         budget.take(500, start_);
-        QVERIFY(budget.available_at(start_) == start_ + 500ms);
+        QCOMPARE(budget.available_at(start_), start_ + 500ms);
         // A long idle period earns at most one second of credit.
         budget.take(1000, start_ + 1h);
-        QVERIFY(budget.available_at(start_ + 1h) <= start_ + 1h);
+        QCOMPARE_LE(budget.available_at(start_ + 1h), start_ + 1h);
         budget.take(1, start_ + 1h);
-        QVERIFY(budget.available_at(start_ + 1h) > start_ + 1h);
+        QCOMPARE_GT(budget.available_at(start_ + 1h), start_ + 1h);
     }
     void throttled_replica_lists_match_by_partition_and_broker() {
         using broker::list_contains_replica;

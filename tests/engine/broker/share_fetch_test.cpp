@@ -42,8 +42,8 @@ struct ShareFetchFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = static_cast<std::int16_t>(brokers_);
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
-        QTRY_VERIFY_WITH_TIMEOUT(leader("orders", 0) > 0, share_timeout_ms);
+        QVERIFY(run(client().create_topic(new_topic)));
+        QTRY_COMPARE_GT_WITH_TIMEOUT(leader("orders", 0), 0, share_timeout_ms);
         topic = on_loop([&] { return broker(1).topic_id("orders"); });
         set_group("share.auto.offset.reset", "earliest");
     }
@@ -56,7 +56,7 @@ struct ShareFetchFixture : NodeFixture {
         config.name = name;
         config.value = value;
         wire::IncrementalAlterConfigsResponse response;
-        QVERIFY(call(1, request, response, 1).has_value());
+        QVERIFY(call(1, request, response, 1));
         QCOMPARE(response.responses.at(0).error_code, std::int16_t(0));
     }
     /// The group's start offset, as stored by the share coordinator.
@@ -83,7 +83,7 @@ struct ShareFetchFixture : NodeFixture {
         acknowledged.delivery_state = 2;
         acknowledged.delivery_count = 1;
         wire::WriteShareGroupStateResponse written;
-        QVERIFY(call(1, request, written, 1).has_value());
+        QVERIFY(call(1, request, written, 1));
         QCOMPARE(stored_start(), start);
     }
     /// Sets the start offset as an administrator does. Broker 1 must be the group's coordinator.
@@ -108,7 +108,7 @@ struct ShareFetchFixture : NodeFixture {
             record.topic = "orders";
             record.partition = 0;
             record.value = std::vector<base::Byte>(1, 'x');
-            QVERIFY(run(client().produce_one(record)).has_value());
+            QVERIFY(run(client().produce_one(record)));
         }
     }
 
@@ -247,7 +247,7 @@ private slots:
         rig.write(3);
         QCOMPARE(a.acquire(), (Acquired{{0, 2}}));
         QCOMPARE(a.fetched.acquisition_lock_timeout_ms, 30'000);
-        QVERIFY(a.fetched.responses.at(0).partitions.at(0).records.size() > 0);
+        QCOMPARE_GT(a.fetched.responses.at(0).partitions.at(0).records.size(), 0);
         QVERIFY(b.join());
         rig.write(1);
         QCOMPARE(b.acquire(), (Acquired{{3, 3}}));
@@ -368,8 +368,8 @@ private slots:
         payments.name = "payments";
         payments.partitions = 2;
         payments.replication_factor = 1;
-        QVERIFY(rig.run(rig.client().create_topic(payments)).has_value());
-        QTRY_VERIFY(rig.leader("payments", 0) > 0);
+        QVERIFY(rig.run(rig.client().create_topic(payments)));
+        QTRY_COMPARE_GT(rig.leader("payments", 0), 0);
         const std::int32_t on_broker_2 = rig.leader("payments", 0) == 2 ? 0 : 1;
         rig.stop(2);
         QCOMPARE(rig.reset_offset(0, "payments", 1 - on_broker_2), ErrorCode::none);
@@ -404,7 +404,7 @@ private slots:
         Worker a(rig, "a");
         QVERIFY(a.join());
         QCOMPARE(a.fetch(), ErrorCode::none);
-        QVERIFY(a.acquired().empty());
+        VERIFY_EMPTY(a.acquired());
         QTRY_COMPARE_WITH_TIMEOUT(rig.stored_start(), std::int64_t{3}, share_timeout_ms);
         rig.write(1);
         QCOMPARE(a.acquire(), (Acquired{{3, 3}}));

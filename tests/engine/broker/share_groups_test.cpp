@@ -37,8 +37,8 @@ struct ShareGroupFixture : NodeFixture {
         new_topic.name = "jobs";
         new_topic.partitions = 2;
         new_topic.replication_factor = replicas;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
-        QTRY_VERIFY_WITH_TIMEOUT(leader("jobs", 1) > 0, shares_timeout_ms);
+        QVERIFY(run(client().create_topic(new_topic)));
+        QTRY_COMPARE_GT_WITH_TIMEOUT(leader("jobs", 1), 0, shares_timeout_ms);
         topic = on_loop([&] { return broker(1).topic_id("jobs"); });
     }
     /// Returns the coordinator's node ID, or the negated error code.
@@ -90,7 +90,7 @@ private slots:
         rig.create_topic(1);
         QTRY_COMPARE_WITH_TIMEOUT(rig.coordinator(1, "workers", 0), 1, shares_timeout_ms);
         wire::ShareGroupHeartbeatResponse last;
-        QTRY_VERIFY_WITH_TIMEOUT((last = rig.heartbeat(0)).error_code == 0, shares_timeout_ms);
+        QTRY_COMPARE_WITH_TIMEOUT((last = rig.heartbeat(0)).error_code, 0, shares_timeout_ms);
         // The assignment is sent only once, possibly in the join response.
         std::vector<std::int32_t> partitions;
         const auto has_partitions = [&] {
@@ -105,14 +105,14 @@ private slots:
         wire::ListGroupsRequest list;
         list.types_filter = {"share"};
         wire::ListGroupsResponse listed;
-        QVERIFY(rig.call(1, list, listed, 5).has_value());
+        QVERIFY(rig.call(1, list, listed, 5));
         QCOMPARE(listed.groups.at(0).group_id, std::string("workers"));
         QCOMPARE(listed.groups[0].group_state, std::string("Stable"));
 
         wire::DescribeShareGroupOffsetsRequest describe;
         describe.groups.emplace_back().group_id = "workers";
         wire::DescribeShareGroupOffsetsResponse described;
-        QVERIFY(rig.call(1, describe, described, 1).has_value());
+        QVERIFY(rig.call(1, describe, described, 1));
         QCOMPARE(described.groups.at(0).topics.at(0).partitions.size(), std::size_t{2});
         // Not consumed yet.
         QCOMPARE(described.groups[0].topics[0].partitions[0].start_offset, std::int64_t{-1});
@@ -125,7 +125,7 @@ private slots:
         rig.create_topic(3);
         const std::string key = shares::ShareKey{"workers", rig.topic, 1}.text();
         std::int32_t first = -1;
-        QTRY_VERIFY_WITH_TIMEOUT((first = rig.coordinator(1, key, 2)) > 0, shares_timeout_ms);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(first = rig.coordinator(1, key, 2), 0, shares_timeout_ms);
         const auto initialize = [&](auto& partition) {
             partition.partition = 1;
             partition.start_offset = 7;

@@ -27,8 +27,8 @@ struct TopicIdFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = 1;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
-        QTRY_VERIFY_WITH_TIMEOUT(leader("orders", 0) > 0, topic_ids_timeout_ms);
+        QVERIFY(run(client().create_topic(new_topic)));
+        QTRY_COMPARE_GT_WITH_TIMEOUT(leader("orders", 0), 0, topic_ids_timeout_ms);
         for (std::int32_t id = 1; running(id); ++id)
             QTRY_VERIFY_WITH_TIMEOUT(on_loop([&] { return !broker(id).topic_id("orders").is_zero(); }),
                                      topic_ids_timeout_ms);
@@ -70,7 +70,7 @@ private slots:
         const std::int32_t leader = rig.leader("orders", 0);
         const auto stored = rig.produce(leader, rig.orders);
         QCOMPARE(code_of(only_partition_response(stored).error_code), ErrorCode::none);
-        QVERIFY(stored.responses.at(0).topic_id == rig.orders);
+        QCOMPARE(stored.responses.at(0).topic_id, rig.orders);
         auto random = base::Rng::from_system();
         const auto unknown = rig.produce(leader, base::Uuid::random(random));
         QCOMPARE(code_of(only_partition_response(unknown).error_code), ErrorCode::unknown_topic_id);
@@ -88,7 +88,7 @@ private slots:
         wire::FindCoordinatorRequest lookup;
         lookup.coordinator_keys = {"readers"};
         wire::FindCoordinatorResponse found;
-        QVERIFY(rig.call(1, lookup, found, 5).has_value());
+        QVERIFY(rig.call(1, lookup, found, 5));
 
         wire::OffsetCommitRequest commit;
         commit.group_id = "readers";
@@ -98,8 +98,9 @@ private slots:
             topic.partitions.emplace_back().committed_offset = 7;
         }
         wire::OffsetCommitResponse committed;
-        QVERIFY(rig.call(1, commit, committed, 10).has_value());
-        QVERIFY(committed.topics.at(0).topic_id == unknown && committed.topics.at(1).topic_id == rig.orders);
+        QVERIFY(rig.call(1, commit, committed, 10));
+        QCOMPARE(committed.topics.at(0).topic_id, unknown);
+        QCOMPARE(committed.topics.at(1).topic_id, rig.orders);
         QCOMPARE(code_of(committed.topics[0].partitions.at(0).error_code), ErrorCode::unknown_topic_id);
         QCOMPARE(code_of(committed.topics[1].partitions.at(0).error_code), ErrorCode::none);
 
@@ -114,13 +115,14 @@ private slots:
             topic.partition_indexes = {0};
         }
         wire::OffsetFetchResponse fetched;
-        QVERIFY(rig.call(1, fetch, fetched, 10).has_value());
+        QVERIFY(rig.call(1, fetch, fetched, 10));
         const auto& all = fetched.groups.at(0).topics;
         QCOMPARE(all.size(), std::size_t{1});
-        QVERIFY(all[0].topic_id == rig.orders);
+        QCOMPARE(all[0].topic_id, rig.orders);
         QCOMPARE(all[0].partitions.at(0).committed_offset, std::int64_t{7});
         const auto& requested = fetched.groups.at(1).topics;
-        QVERIFY(requested.at(0).topic_id == unknown && requested.at(1).topic_id == rig.orders);
+        QCOMPARE(requested.at(0).topic_id, unknown);
+        QCOMPARE(requested.at(1).topic_id, rig.orders);
         QCOMPARE(code_of(requested[0].partitions.at(0).error_code), ErrorCode::unknown_topic_id);
         QCOMPARE(requested[1].partitions.at(0).committed_offset, std::int64_t{7});
     }

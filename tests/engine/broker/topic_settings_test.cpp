@@ -73,17 +73,17 @@ private slots:
             return ConfiguredTopic(settings).produce(text).bytes;
         };
         const auto plain = static_cast<std::int64_t>(text.size());
-        QVERIFY(stored({}) > plain);
-        QVERIFY(stored({{"compression.type", "uncompressed"}}) > plain);
+        QCOMPARE_GT(stored({}), plain);
+        QCOMPARE_GT(stored({{"compression.type", "uncompressed"}}), plain);
         for (const char* codec : {"gzip", "snappy", "lz4", "zstd"})
             QVERIFY2(stored({{"compression.type", codec}}) < plain, codec);
         const auto at_level = [&](const std::string& codec, const char* level) {
             return stored({{"compression.type", codec}, {"compression." + codec + ".level", level}});
         };
-        QVERIFY(at_level("gzip", "9") < at_level("gzip", "1"));
-        QVERIFY(at_level("zstd", "19") < at_level("zstd", "1"));
+        QCOMPARE_LT(at_level("gzip", "9"), at_level("gzip", "1"));
+        QCOMPARE_LT(at_level("zstd", "19"), at_level("zstd", "1"));
         // In Kafka, level 9 selects the fast compressor.
-        QVERIFY(at_level("lz4", "17") < at_level("lz4", "9"));
+        QCOMPARE_LT(at_level("lz4", "17"), at_level("lz4", "9"));
     }
 
     void create_time_is_validated_and_log_append_time_is_assigned() {
@@ -140,7 +140,9 @@ private slots:
                                             {"preallocate", "true"}});
         QCOMPARE(topic.produce("v").code, ErrorCode::none);
         const storage::LogConfig& log = topic.partition->log()->config();
-        QVERIFY(log.compact && log.delete_old && log.preallocate);
+        QVERIFY(log.compact);
+        QVERIFY(log.delete_old);
+        QVERIFY(log.preallocate);
         QCOMPARE(log.retention_ms, std::int64_t{11});
         QCOMPARE(log.retention_bytes, std::int64_t{12});
         QCOMPARE(log.delete_retention_ms, std::int64_t{13});
@@ -154,7 +156,8 @@ private slots:
         const TopicSettings later{{"retention.ms", "21"}};
         (void)topic.partition->configure(metadata::effective_topic_config({.topic = &later}));
         QCOMPARE(log.retention_ms, std::int64_t{21});
-        QVERIFY(!log.compact && !log.preallocate);
+        QVERIFY(!log.compact);
+        QVERIFY(!log.preallocate);
     }
 };
 

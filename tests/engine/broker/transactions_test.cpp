@@ -45,8 +45,8 @@ struct TransactionFixture : NodeFixture {
         new_topic.name = "orders";
         new_topic.partitions = partitions;
         new_topic.replication_factor = replicas;
-        QVERIFY(run(client().create_topic(new_topic)).has_value());
-        QTRY_VERIFY_WITH_TIMEOUT(leader("orders", 0) > 0, transactions_timeout_ms);
+        QVERIFY(run(client().create_topic(new_topic)));
+        QTRY_COMPARE_GT_WITH_TIMEOUT(leader("orders", 0), 0, transactions_timeout_ms);
     }
     /// Returns -1 if no coordinator is available.
     std::int32_t coordinator(const std::string& id, std::int8_t type = 1) {
@@ -274,7 +274,7 @@ private slots:
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         const std::int16_t old = rig.epoch;
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
-        QVERIFY(rig.epoch > old);
+        QCOMPARE_GT(rig.epoch, old);
         // Both run in one loop iteration, so the first verification is still pending when the second starts.
         const bool both = rig.on_loop([&] {
             const broker::Partition& partition = *rig.replica(1, "orders", 0);
@@ -333,7 +333,7 @@ private slots:
         rig.kill(first);
         EVENTUALLY_EQUALS(rig.read(), "a");
         EVENTUALLY_EQUALS(QString::fromStdString(rig.state("copy")), "CompleteCommit");
-        QVERIFY(rig.coordinator("copy") != first);
+        QCOMPARE_NE(rig.coordinator("copy"), first);
         EVENTUALLY_EQUALS(rig.add("copy"), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.produce("copy", 1, "b"), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.end("copy", true), ErrorCode::none);

@@ -85,7 +85,7 @@ private slots:
         ScriptedCluster scripted(3, 6);
         Client client(scripted.bootstrap());
         const auto metadata = client.run(client.cluster.metadata());
-        QVERIFY(metadata.has_value());
+        QVERIFY(metadata);
         QCOMPARE(metadata->cluster_id, std::string("scripted"));
         QCOMPARE(metadata->nodes.size(), std::size_t{3});
         QCOMPARE(metadata->topics.at(0).partitions.size(), std::size_t{6});
@@ -97,7 +97,7 @@ private slots:
         Client client(scripted.bootstrap());
         const auto result = client.run(client.cluster.metadata(std::vector<std::string>{"nothing"}));
         QCOMPARE(code_of(result), ErrorCode::unknown_topic_or_partition);
-        QVERIFY(result.error().detail.find("nothing") != std::string::npos);
+        VERIFY_CONTAINS(result.error().detail, "nothing");
         auto request = record("k", "v");
         request.topic = "nothing";
         QCOMPARE(code_of(client.run(client.cluster.produce_one(request))),
@@ -108,10 +108,10 @@ private slots:
         ScriptedCluster scripted(3, 3);
         scripted.brokers[0]->down();
         Client client(scripted.bootstrap());
-        QVERIFY(client.run(client.cluster.metadata()).has_value());
+        QVERIFY(client.run(client.cluster.metadata()));
         scripted.brokers[1]->down();
         scripted.brokers[0]->up();
-        QVERIFY(client.run(client.cluster.metadata()).has_value());
+        QVERIFY(client.run(client.cluster.metadata()));
     }
 
     void a_request_fails_at_its_timeout_when_all_brokers_are_down() {
@@ -143,9 +143,9 @@ private slots:
         Client client(scripted.bootstrap());
         for (const std::string key : {"a", "b", "customer-17", ""}) {
             const auto produced = client.run(client.cluster.produce_one(record(key, "v")));
-            QVERIFY(produced.has_value());
+            QVERIFY(produced);
             QCOMPARE(produced->partition, base::partition_of_key(base::as_bytes(key), 6));
-            QVERIFY(produced->latency.count() > 0);
+            QCOMPARE_GT(produced->latency.count(), 0);
         }
         auto chosen = record("a", "v");
         chosen.partition = 5;
@@ -168,11 +168,14 @@ private slots:
         const std::lock_guard lock(scripted.mutex);
         auto reader = records::BatchReader::open(scripted.parts[0].batches.at(1));
         records::RecordView view;
-        QVERIFY(reader.has_value() && reader->next(view));
+        QVERIFY(reader);
+        QVERIFY(reader->next(view));
         QCOMPARE(view.offset, std::int64_t{1});
         QCOMPARE(view.timestamp, std::int64_t{77});
-        QVERIFY(!view.key && !view.value && !view.headers.at(0).value);
-        QVERIFY(reader->header().codec() == records::Codec::zstd);
+        QVERIFY(!view.key);
+        QVERIFY(!view.value);
+        QVERIFY(!view.headers.at(0).value);
+        QCOMPARE(reader->header().codec(), records::Codec::zstd);
     }
 
     void the_client_follows_a_leader_change() {
@@ -261,7 +264,7 @@ private slots:
         topic.name = "new";
         script_create_topics(*scripted.brokers[0],
                              {ErrorCode::request_timed_out, ErrorCode::topic_already_exists}, "");
-        QVERIFY(client.run(client.cluster.create_topic(topic)).has_value());
+        QVERIFY(client.run(client.cluster.create_topic(topic)));
     }
 
     void the_default_value_is_converted_to_the_unit_of_the_topic_config() {
@@ -323,9 +326,9 @@ private slots:
         });
         Client client(scripted.bootstrap());
         const auto configs = client.run(client.cluster.describe_topic_config("orders"));
-        QVERIFY(configs.has_value());
-        QVERIFY(configs->at(0).value == "5");
-        QVERIFY(configs->at(0).default_value == "604800000");
+        QVERIFY(configs);
+        QCOMPARE(configs->at(0).value, "5");
+        QCOMPARE(configs->at(0).default_value, "604800000");
         QCOMPARE(configs->at(0).documentation, std::string("How long"));
     }
 

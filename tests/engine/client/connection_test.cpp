@@ -85,7 +85,7 @@ private slots:
         range.max = 9;
         broker.on(wire::MetadataRequest::api, handler, range);
         Caller client(broker.endpoint());
-        QVERIFY(client.negotiate().has_value());
+        QVERIFY(client.negotiate());
         QCOMPARE(client.topics("orders").value(), std::string("orders"));
         broker.loop().run([] {});
         QCOMPARE(version, std::int16_t{9});
@@ -109,7 +109,7 @@ private slots:
         };
         broker.on(wire::ApiVersionsRequest::api, old);
         Caller client(broker.endpoint());
-        QVERIFY(client.negotiate().has_value());
+        QVERIFY(client.negotiate());
         QCOMPARE(broker.count(wire::ApiVersionsRequest::api), 2);
         QCOMPARE(client.connection->version_for(wire::ApiVersionsRequest::api).value(), std::int16_t{2});
         QCOMPARE(error_code_of(client.topics("x")), kafka::ErrorCode::unsupported_version);
@@ -185,7 +185,7 @@ private slots:
                               [&](const std::exception_ptr&, base::Result<> result) { done = result; });
         client.context.restart();
         while (broker.count(wire::MetadataRequest::api) == 0) client.context.poll();
-        QTRY_VERIFY(std::chrono::steady_clock::now() > began + 900ms); // The client's loop is not running.
+        QTRY_COMPARE_GT(std::chrono::steady_clock::now(), began + 900ms); // The client's loop is not running.
         client.context.poll();
         QVERIFY(!done);
         broker.loop().run([&] {
@@ -194,7 +194,8 @@ private slots:
         });
         while (!done && client.context.run_one() > 0) {
         }
-        QVERIFY(done && done->has_value());
+        QVERIFY(done);
+        QVERIFY(*done);
     }
 
     void a_malformed_response_closes_the_connection() {
@@ -231,11 +232,11 @@ private slots:
             closed_endpoint = broker.endpoint();
         }
         Caller client(closed_endpoint);
-        QVERIFY(client.connection == nullptr);
+        QCOMPARE(client.connection, nullptr);
         QCOMPARE(client.error.code, kafka::ErrorCode::network_exception);
-        QVERIFY(client.error.detail.find(closed_endpoint.text()) != std::string::npos);
+        VERIFY_CONTAINS(client.error.detail, closed_endpoint.text());
         Caller by_name({"localhost", closed_endpoint.port});
-        QVERIFY(by_name.connection == nullptr);
+        QCOMPARE(by_name.connection, nullptr);
     }
 
     void the_connection_can_be_destroyed_during_a_call() {

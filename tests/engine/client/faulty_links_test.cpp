@@ -143,8 +143,8 @@ private slots:
         QTRY_VERIFY(rig.is_connected());
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
-        QVERIFY(rig.links.counter(local_az, peer_az) > 20);
-        QVERIFY(rig.links.counter(peer_az, local_az) > 20);
+        QCOMPARE_GT(rig.links.counter(local_az, peer_az), 20);
+        QCOMPARE_GT(rig.links.counter(peer_az, local_az), 20);
         QCOMPARE(rig.links.counter(peer_az, local_az).load(),
                  rig.read([&] { return rig.connection->bytes_in(); }));
     }
@@ -187,8 +187,8 @@ private slots:
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
         const auto took = std::chrono::steady_clock::now() - before;
-        QVERIFY(took >= 60ms);
-        QVERIFY(took < 10s); // Generous, for a busy machine.
+        QCOMPARE_GE(took, 60ms);
+        QCOMPARE_LT(took, 10s); // Generous, for a busy machine.
     }
 
     void delayed_data_arrives_immediately_when_the_link_heals() {
@@ -211,7 +211,7 @@ private slots:
         const base::Instant before = std::chrono::steady_clock::now();
         rig.connect(options);
         QTRY_VERIFY(rig.is_connected());
-        QVERIFY(std::chrono::steady_clock::now() - before >= 50ms);
+        QCOMPARE_GE(std::chrono::steady_clock::now() - before, 50ms);
         QVERIFY(rig.read([&] { return rig.connection == nullptr; }));
         QCOMPARE(rig.broker.connections(), 0);
     }
@@ -303,7 +303,7 @@ private slots:
         short_timeout.connect_timeout = 2s;
         auto external =
             test_support::run(context, Connection::connect(context, rig.broker.endpoint(), short_timeout));
-        QVERIFY(external.has_value());
+        QVERIFY(external);
         QTRY_COMPARE(rig.broker.connections(), 2);
         rig.links.cut_az(peer_az, true);
         rig.broker.loop().run([] {}); // Lets the broker notice the cut.
@@ -325,17 +325,17 @@ private slots:
         options.observed_links = std::shared_ptr<net::Links>(std::shared_ptr<void>(), &rig.links);
         auto result =
             test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
-        QVERIFY(result.has_value());
+        QVERIFY(result);
         rig.links.cut_az(peer_az, true);
         context.restart();
         context.poll();
         QVERIFY(!(*result)->open());
         result = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
         QVERIFY(!result.has_value());
-        QVERIFY2(result.error().detail.ends_with("is cut off"), result.error().detail.c_str());
+        VERIFY_ENDS_WITH(result.error().detail, "is cut off");
         rig.links.heal();
         result = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
-        QVERIFY(result.has_value());
+        QVERIFY(result);
     }
 
     void a_slow_external_link_delays_both_directions() {
@@ -344,15 +344,15 @@ private slots:
         rig.links.place(rig.broker.endpoint(), peer_az);
         boost::asio::io_context context{1};
         auto external = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), {}));
-        QVERIFY(external.has_value());
+        QVERIFY(external);
         net::LinkState slow;
         slow.latency = 30ms;
         rig.links.set_both(net::outside, peer_az, slow);
         const base::Instant before = std::chrono::steady_clock::now();
-        QVERIFY(test_support::run(context, (*external)->negotiate()).has_value());
+        QVERIFY(test_support::run(context, (*external)->negotiate()));
         const auto took = std::chrono::steady_clock::now() - before;
-        QVERIFY(took >= 60ms);
-        QVERIFY(took < 10s); // Generous, for a busy machine.
+        QCOMPARE_GE(took, 60ms);
+        QCOMPARE_LT(took, 10s); // Generous, for a busy machine.
     }
 };
 

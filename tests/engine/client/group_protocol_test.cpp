@@ -46,7 +46,7 @@ private slots:
         Members members = members_of({{"a", {"t"}}, {"b", {}}});
         members[1].metadata = {0, 1, 0xff};
         QCOMPARE(format_assignment(members, {{"t", 2}}), (QStringList{"a: t0 t1", "b:"}));
-        QVERIFY(client::decode_assignment({9}).empty());
+        VERIFY_EMPTY(client::decode_assignment({9}));
         QVERIFY(!client::decode_rack({0, 3}));
     }
 };

@@ -111,15 +111,16 @@ private slots:
         client::ScanPosition position;
         position.end = batches;
         const auto scan = client::scan_batches(data, client::ScanFilter(), position);
-        QVERIFY(!scan.value().found.empty() && scan->found.size() < 64);
+        QVERIFY(!scan.value().found.empty());
+        QCOMPARE_LT(scan->found.size(), 64);
         QCOMPARE(position.next, scan->found.back().offset + 1);
     }
 
     void a_huge_scram_iteration_count_is_refused() {
         const auto sasl = security::sasl_client({"SCRAM-SHA-512", "alice", "secret", false}, "abc");
         sasl->begin();
-        QVERIFY(sasl->respond(base::as_bytes("r=abcdef,s=c2FsdA==,i=900000")).error().detail.find("900000") !=
-                std::string::npos);
+        VERIFY_CONTAINS(sasl->respond(base::as_bytes("r=abcdef,s=c2FsdA==,i=900000")).error().detail,
+                        "900000");
     }
 };
 

@@ -112,10 +112,10 @@ std::size_t max_page_size(const std::vector<std::vector<Position>>& pages) {
 /// Every page but the last is full, and all of them together are `expected`.
 void check_pages(const std::vector<std::vector<Position>>& pages, const std::vector<Position>& expected,
                  std::int64_t limit, bool backwards) {
-    QVERIFY(joined(pages, backwards) == expected);
+    QCOMPARE(joined(pages, backwards), expected);
     for (std::size_t i = 0; i + 1 < pages.size(); ++i)
         QCOMPARE(static_cast<std::int64_t>(pages[i].size()), limit);
-    QVERIFY(max_page_size(pages) <= static_cast<std::size_t>(limit));
+    QCOMPARE_LE(max_page_size(pages), static_cast<std::size_t>(limit));
 }
 
 } // namespace
@@ -165,7 +165,7 @@ private slots:
         for (const Position& position : joined(pages_of(browser, query), false))
             actual.emplace_back(std::get<1>(position), std::get<2>(position));
         std::sort(actual.begin(), actual.end());
-        QVERIFY(actual == expected);
+        QCOMPARE(actual, expected);
     }
 
     void newest_pages_walk_back_through_every_partition_data() { seeds(); }
@@ -190,7 +190,7 @@ private slots:
                 for (auto at = offsets[partition].rbegin(); at != offsets[partition].rend(); ++at)
                     QCOMPARE(*at, --end);
             }
-            QVERIFY(static_cast<std::int64_t>(page.size()) <= query.limit);
+            QCOMPARE_LE(static_cast<std::int64_t>(page.size()), query.limit);
         }
         for (const auto& [partition, end] : ends) QCOMPARE(end, std::int64_t{0});
         QCOMPARE(joined(pages, true).size(), history.records.size());
@@ -223,12 +223,12 @@ private slots:
         query.limit = 20;
         browser.read(query);
         QCOMPARE(browser.records.size(), std::size_t{20});
-        QVERIFY(browser.values().find("replayed") != std::string::npos);
-        QVERIFY(browser.values().find("into an empty partition") != std::string::npos);
+        VERIFY_CONTAINS(browser.values(), "replayed");
+        VERIFY_CONTAINS(browser.values(), "into an empty partition");
         query.order = Order::time;
         browser.read(query);
         QCOMPARE(browser.records.size(), std::size_t{20});
-        QVERIFY(browser.values().find("replayed") == std::string::npos);
+        VERIFY_NOT_CONTAINS(browser.values(), "replayed");
     }
 
     void replayed_records_spanning_several_pages_sort_as_newest() {
@@ -270,22 +270,22 @@ private slots:
         ScanQuery query;
         query.limit = 10;
         browser.read(query);
-        QVERIFY(browser.values().ends_with("live a b c"));
+        VERIFY_ENDS_WITH(browser.values(), "live a b c");
         const auto rescan = [&] {
             query.seen.insert(query.seen.end(), browser.last.ends.begin(), browser.last.ends.end());
             browser.read(query);
         };
         rescan();
-        QVERIFY(browser.values().ends_with("live a b c"));
+        VERIFY_ENDS_WITH(browser.values(), "live a b c");
         // Later records rank after the replay, which stays after the records that preceded it.
         const std::int64_t later = base::SystemClock().wall_ms();
         scripted.append(1, {"elsewhere"}, later + 1);
         rescan();
-        QVERIFY(browser.values().ends_with("live a b c elsewhere"));
+        VERIFY_ENDS_WITH(browser.values(), "live a b c elsewhere");
         scripted.append(4, {"behind"}, later + 2);
         for (int round = 0; round < 3; ++round) {
             rescan();
-            QVERIFY(browser.values().ends_with("live a b c elsewhere behind"));
+            VERIFY_ENDS_WITH(browser.values(), "live a b c elsewhere behind");
         }
     }
 
@@ -298,7 +298,7 @@ private slots:
         ScanQuery query;
         query.limit = 10;
         browser.read(query);
-        QVERIFY(browser.values().find("old") != std::string::npos);
+        VERIFY_CONTAINS(browser.values(), "old");
     }
 
     void a_cancelled_scan_returns_its_partial_results() {
@@ -312,7 +312,8 @@ private slots:
         browser.run_until([&] { return scripted.brokers[0]->count(wire::FetchRequest::api) > 1; });
         browser.scan->cancel();
         browser.finish();
-        QVERIFY(browser.last.cancelled && browser.last.next.empty());
+        QVERIFY(browser.last.cancelled);
+        VERIFY_EMPTY(browser.last.next);
         QVERIFY(!browser.records.empty());
     }
 };

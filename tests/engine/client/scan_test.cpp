@@ -57,8 +57,9 @@ private slots:
         QCOMPARE(browser.last.total, std::int64_t{4});
         QCOMPARE(browser.last.scanned, std::int64_t{4});
         QCOMPARE(browser.last.matched, std::int64_t{4});
-        QVERIFY(browser.last.bytes_read > 0);
-        QVERIFY(!browser.last.failure && !browser.last.cancelled);
+        QCOMPARE_GT(browser.last.bytes_read, 0);
+        QVERIFY(!browser.last.failure);
+        QVERIFY(!browser.last.cancelled);
     }
 
     void consecutive_scans_reuse_the_connection() {
@@ -68,7 +69,8 @@ private slots:
         browser.all(from(Start::oldest));
         const int connections = scripted.brokers[0]->connections();
         for (int i = 0; i < 3; ++i) browser.all(from(Start::oldest));
-        QVERIFY(browser.last.matched == 1 && !browser.last.failure);
+        QCOMPARE(browser.last.matched, 1);
+        QVERIFY(!browser.last.failure);
         QCOMPARE(scripted.brokers[0]->connections(), connections);
     }
 
@@ -106,7 +108,7 @@ private slots:
         QCOMPARE(record.producer_id, std::int64_t{7});
         QCOMPARE(record.leader_epoch, 5);
         QCOMPARE(record.size, 3);
-        QVERIFY(record.codec == records::Codec::gzip);
+        QCOMPARE(record.codec, records::Codec::gzip);
     }
 
     void a_scan_from_a_timestamp_starts_at_the_first_record_at_or_after_it() {
@@ -118,7 +120,8 @@ private slots:
         Browser later(scripted);
         later.all(from(Start::time, 5000));
         QCOMPARE(later.values(), std::string());
-        QVERIFY(later.last.finished && !later.last.failure);
+        QVERIFY(later.last.finished);
+        QVERIFY(!later.last.failure);
     }
 
     void the_next_page_omits_a_partition_that_ends_before_the_start_offset() {
@@ -161,7 +164,7 @@ private slots:
         browser.all(query);
         QCOMPARE(browser.records.size(), std::size_t{1700});
         QCOMPARE(browser.last.matched, std::int64_t{1700});
-        QVERIFY(browser.largest <= 500);
+        QCOMPARE_LE(browser.largest, 500);
         for (std::size_t i = 0; i < browser.records.size(); ++i)
             QCOMPARE(browser.records[i].offset, static_cast<std::int64_t>(i));
     }
@@ -170,7 +173,9 @@ private slots:
         ScriptedCluster scripted(2, 4);
         Browser browser(scripted);
         browser.all(from(Start::oldest));
-        QVERIFY(browser.records.empty() && browser.last.finished && !browser.last.failure);
+        VERIFY_EMPTY(browser.records);
+        QVERIFY(browser.last.finished);
+        QVERIFY(!browser.last.failure);
         QCOMPARE(browser.pages, 1);
     }
 
@@ -193,7 +198,8 @@ private slots:
         QVERIFY(!browser.last.finished);
         browser.scan->cancel();
         browser.finish();
-        QVERIFY(browser.last.cancelled && !browser.last.failure);
+        QVERIFY(browser.last.cancelled);
+        QVERIFY(!browser.last.failure);
         QCOMPARE(browser.records.size(), std::size_t{2});
     }
 
@@ -352,8 +358,8 @@ private slots:
         }
         Browser browser(scripted);
         browser.all(from(Start::oldest));
-        QVERIFY(browser.last.failure.has_value());
-        QVERIFY(browser.last.failure->detail.find("offset 1") != std::string::npos);
+        QVERIFY(browser.last.failure);
+        VERIFY_CONTAINS(browser.last.failure->detail, "offset 1");
     }
 
     void a_missing_topic_fails_the_scan() {
@@ -362,7 +368,7 @@ private slots:
         ScanQuery query = from(Start::oldest);
         query.topic = "nothing";
         browser.all(query);
-        QVERIFY(browser.last.failure->code == kafka::ErrorCode::unknown_topic_or_partition);
+        QCOMPARE(browser.last.failure->code, kafka::ErrorCode::unknown_topic_or_partition);
     }
 
     void a_scan_can_be_cancelled_before_it_starts_and_from_its_page_callback() {
@@ -373,7 +379,8 @@ private slots:
         browser.scan->cancel();
         QCOMPARE(browser.pages, 0);
         browser.finish();
-        QVERIFY(browser.last.cancelled && browser.records.empty());
+        QVERIFY(browser.last.cancelled);
+        VERIFY_EMPTY(browser.records);
         browser.scan->cancel();
 
         std::shared_ptr<Scan> live_scan;

@@ -48,12 +48,12 @@ private slots:
         options.tls = TlsContext::client(authority_.anonymous_client()).value();
         auto connection =
             test_support::run(context, Connection::connect(context, broker.endpoint(), options)).value();
-        QVERIFY(test_support::run(context, connection->negotiate()).has_value());
+        QVERIFY(test_support::run(context, connection->negotiate()));
         for (const std::size_t size : {1UL, 16'000UL, 16'384UL, 30'000UL}) {
             wire::MetadataRequest request;
             request.topics.emplace().emplace_back().name = std::string(size, 'x');
             wire::MetadataResponse response;
-            QVERIFY(test_support::run(context, connection->call(request, response)).has_value());
+            QVERIFY(test_support::run(context, connection->call(request, response)));
             QCOMPARE(response.cluster_id->size(), size);
         }
         connection.reset();
@@ -67,8 +67,8 @@ private slots:
         broker.speak(TlsContext::server(other_ca.node(), ClientCertificate::none).value());
         const auto refused = try_connect(broker, authority_.anonymous_client());
         QCOMPARE(refused.error().code, kafka::ErrorCode::network_exception);
-        QVERIFY(refused.error().detail.find("untrusted CA") != std::string::npos);
-        QVERIFY(try_connect(broker, other_ca.anonymous_client()).has_value());
+        VERIFY_CONTAINS(refused.error().detail, "untrusted CA");
+        QVERIFY(try_connect(broker, other_ca.anonymous_client()));
     }
 
     void a_missing_client_certificate_is_reported() {
@@ -78,15 +78,14 @@ private slots:
                 .value());
         const auto refused = try_connect(broker, authority_.anonymous_client());
         QVERIFY(!refused);
-        QVERIFY2(refused.error().detail.find("certificate") != std::string::npos,
-                 refused.error().detail.c_str());
-        QVERIFY(try_connect(broker, authority_.client("CN=app")).has_value());
+        VERIFY_CONTAINS(refused.error().detail, "certificate");
+        QVERIFY(try_connect(broker, authority_.client("CN=app")));
     }
 
     void a_plaintext_broker_is_reported_as_a_tls_error() {
         const ScriptedBroker broker;
         const auto refused = try_connect(broker, authority_.anonymous_client());
-        QVERIFY2(refused.error().detail.find("TLS") != std::string::npos, refused.error().detail.c_str());
+        VERIFY_CONTAINS(refused.error().detail, "TLS");
     }
 };
 

@@ -93,7 +93,7 @@ private slots:
         VERIFY_CONTAINS(plain.get(), "api_versions failed: " + silent.endpoint.text() +
                                          " accepted the connection, but did not respond");
         VERIFY_CONTAINS(tls.get(), "did not respond to the TLS handshake");
-        QVERIFY(std::chrono::steady_clock::now() - began < 10s);
+        QCOMPARE_LT(std::chrono::steady_clock::now() - began, 10s);
     }
 
     void cancelling_ends_the_test_without_a_verdict() {
@@ -105,7 +105,7 @@ private slots:
         });
         const auto began = std::chrono::steady_clock::now();
         const auto results = contexts::test_connection(context_of(broker.address()), stop.get_token());
-        QVERIFY(std::chrono::steady_clock::now() - began < 3s);
+        QCOMPARE_LT(std::chrono::steady_clock::now() - began, 3s);
         QCOMPARE(std::ranges::count(results, api::StepOutcome::failed, &api::ConnectionStepResult::outcome),
                  0);
     }
@@ -118,7 +118,7 @@ private slots:
         const auto began = std::chrono::steady_clock::now();
         QCOMPARE(metadata_through(context), std::string("healthy"));
         VERIFY_CONTAINS(verdict_on(context), "One bootstrap server is not: " + closed.endpoint.text());
-        QVERIFY(std::chrono::steady_clock::now() - began < 4s);
+        QCOMPARE_LT(std::chrono::steady_clock::now() - began, 4s);
     }
 
     void an_http_port_is_recognised() {

@@ -64,18 +64,18 @@ private slots:
         const ContextStore store(folder_);
         prod_.properties["ssl.key.pem"] = std::string(20'000, 'k');
         QCOMPARE(error_of(store.save(prod_)), std::string("no error"));
-        QVERIFY(store.load("prod").value() == prod_);
-        QVERIFY(store.secret_location("prod").value() == ContextStore::SecretLocation::keyring);
-        QVERIFY(all_text_in(temporary_->path().toStdString()).find("hunter2") == std::string::npos);
+        QCOMPARE(store.load("prod").value(), prod_);
+        QCOMPARE(store.secret_location("prod").value(), ContextStore::SecretLocation::keyring);
+        VERIFY_NOT_CONTAINS(all_text_in(temporary_->path().toStdString()), "hunter2");
         QVERIFY(store.remove("prod"));
-        QVERIFY(all_text_in(tool_).find("/item-") == std::string::npos);
+        VERIFY_NOT_CONTAINS(all_text_in(tool_), "/item-");
     }
 
     void a_master_key_counts_as_stored_only_when_it_reads_back() {
         QVERIFY(!contexts::load_master_key("entry"));
         QVERIFY(contexts::store_master_key("entry", "hunter2"));
         QCOMPARE(contexts::load_master_key("entry").value(), "hunter2");
-        QVERIFY(test_support::TestAuthority::read(tool_ / "arguments").find("hunter2") == std::string::npos);
+        VERIFY_NOT_CONTAINS(test_support::TestAuthority::read(tool_ / "arguments"), "hunter2");
         QVERIFY(!contexts::store_master_key("entry", std::string(9000, 'k')));
     }
 
@@ -83,14 +83,14 @@ private slots:
         std::ofstream(tool_ / "absent") << "";
         const ContextStore store(folder_);
         QVERIFY(store.save(prod_));
-        QVERIFY(store.load("prod").value() == prod_);
-        QVERIFY(store.secret_location("prod").value() == ContextStore::SecretLocation::file);
+        QCOMPARE(store.load("prod").value(), prod_);
+        QCOMPARE(store.secret_location("prod").value(), ContextStore::SecretLocation::file);
         for (const auto& entry : fs::recursive_directory_iterator(folder_))
-            QVERIFY((entry.status().permissions() & (fs::perms::group_all | fs::perms::others_all)) ==
-                    fs::perms::none);
+            QCOMPARE(entry.status().permissions() & (fs::perms::group_all | fs::perms::others_all),
+                     fs::perms::none);
         prod_.properties["sasl.password"] = "changed";
         QVERIFY(store.save(prod_));
-        QVERIFY(all_text_in(folder_).find("hunter2") == std::string::npos);
+        VERIFY_NOT_CONTAINS(all_text_in(folder_), "hunter2");
     }
 
     void a_locked_keyring_fails_the_save_and_keeps_the_old_context() {
@@ -102,7 +102,7 @@ private slots:
         VERIFY_CONTAINS(error_of(store.save(changed)), "locked");
         VERIFY_CONTAINS(error_of(store.load("prod")), "Unlock");
         fs::remove(tool_ / "locked");
-        QVERIFY(store.load("prod").value() == prod_);
+        QCOMPARE(store.load("prod").value(), prod_);
     }
 
     void a_listed_context_has_no_secrets_and_saving_it_keeps_them() {
@@ -115,14 +115,14 @@ private slots:
         listed.read_only = prod_.read_only = false;
         QVERIFY(store.save(listed));
         QVERIFY(!fs::exists(tool_ / "arguments"));
-        QVERIFY(store.with_secrets(listed).value() == prod_);
+        QCOMPARE(store.with_secrets(listed).value(), prod_);
 
         listed.properties["sasl.password"] = prod_.properties["sasl.password"] = "changed";
         QVERIFY(store.save(listed));
-        QVERIFY(store.load("prod").value() == prod_);
+        QCOMPARE(store.load("prod").value(), prod_);
         listed.secret_keys.clear();
         QVERIFY(store.save(listed));
-        QVERIFY(!store.load("prod").value().properties.contains("ssl.key.password"));
+        VERIFY_NOT_CONTAINS(store.load("prod").value().properties, "ssl.key.password");
     }
 
     void names_cannot_leave_the_folder() {
@@ -137,13 +137,15 @@ private slots:
 
     void removing_a_context_forgets_its_state_and_that_it_was_current() {
         const ContextStore store(folder_);
-        QVERIFY(store.list().value().empty());
+        VERIFY_EMPTY(store.list().value());
         QVERIFY(!store.set_current("prod"));
-        QVERIFY(store.save(prod_) && store.set_current("prod"));
+        QVERIFY(store.save(prod_));
+        QVERIFY(store.set_current("prod"));
         QCOMPARE(store.current().value(), std::string("prod"));
         fs::create_directories(store.state_folder("prod") / "metrics");
         QVERIFY(store.remove("prod"));
-        QVERIFY(store.current().value().empty() && !fs::exists(store.state_folder("prod")));
+        VERIFY_EMPTY(store.current().value());
+        QVERIFY(!fs::exists(store.state_folder("prod")));
     }
 
     void a_damaged_file_hides_no_other_context_and_can_be_removed() {

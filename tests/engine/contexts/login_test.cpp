@@ -114,7 +114,7 @@ private slots:
             client.close();
             loop.run();
         }
-        QVERIFY(std::chrono::steady_clock::now() - began < 4s);
+        QCOMPARE_LT(std::chrono::steady_clock::now() - began, 4s);
     }
 
     void a_failed_refresh_keeps_the_old_value_until_it_expires() {

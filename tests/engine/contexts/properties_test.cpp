@@ -34,7 +34,8 @@ private slots:
         const auto& login = std::get<contexts::PasswordLogin>(settings.value().login);
         QCOMPARE(login.password, std::string("a\\ub\\"));
         QCOMPARE(login.user, std::string("alice"));
-        QVERIFY(settings->tls->verify_hostname && settings->tls->verify_certificate);
+        QVERIFY(settings->tls->verify_hostname);
+        QVERIFY(settings->tls->verify_certificate);
     }
 
     void jaas_values_may_contain_quotes_and_semicolons() {
@@ -54,7 +55,7 @@ private slots:
             std::ofstream(file) << "client.id=x\n" << line << '\n';
             const std::string error = error_of(contexts::import_properties(file));
             VERIFY_CONTAINS(error, file + ", line 2");
-            QVERIFY(error.find("hunter2") == std::string::npos);
+            VERIFY_NOT_CONTAINS(error, "hunter2");
         }
         VERIFY_CONTAINS(error_of(contexts::import_properties("/dev/zero")), "not a regular file");
     }
@@ -78,7 +79,7 @@ private slots:
         QCOMPARE(contexts::security_protocol_of(context), std::string("SASL_SSL"));
         for (const char* bad : {"", "a:0", "a:x", "https://a:443", "user:hunter2@a:1", "a/b:1"}) {
             QVERIFY2(!contexts::parse_bootstrap_servers(bad), bad);
-            QVERIFY(error_of(contexts::parse_bootstrap_servers(bad)).find("hunter2") == std::string::npos);
+            VERIFY_NOT_CONTAINS(error_of(contexts::parse_bootstrap_servers(bad)), "hunter2");
         }
     }
 

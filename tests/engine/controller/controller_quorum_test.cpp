@@ -260,10 +260,10 @@ private slots:
         QVERIFY(first);
         first->kill();
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
-        QVERIFY(cluster.active() != first);
+        QCOMPARE_NE(cluster.active(), first);
         QCOMPARE(cluster.active()->retention(), std::string("60000"));
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("70000"), wait_timeout_ms);
-        QVERIFY(first->start().has_value());
+        QVERIFY(first->start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("70000"), wait_timeout_ms);
     }
 
@@ -279,7 +279,7 @@ private slots:
         QCOMPARE(leader->retention(), std::string("60000"));
         QVERIFY(!leader->active());
         for (auto& machine : cluster.machines)
-            if (machine.get() != leader) QVERIFY(machine->start().has_value());
+            if (machine.get() != leader) QVERIFY(machine->start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
     }
 
@@ -292,13 +292,14 @@ private slots:
         const auto epoch = leader->on_loop([](controller::Controller& c) { return c.epoch().value; });
         for (auto& machine : cluster.machines) machine->kill();
         const auto state = *controller::read_quorum_state(leader->disk, log_folder);
-        QVERIFY(state.has_value());
+        QVERIFY(state);
         QCOMPARE(state->epoch.value, epoch);
         QCOMPARE(state->voted, leader->config.id);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
         QCOMPARE(cluster.active()->retention(), std::string("60000"));
-        QVERIFY(cluster.active()->on_loop([](controller::Controller& c) { return c.epoch().value; }) > epoch);
+        QCOMPARE_GT(cluster.active()->on_loop([](controller::Controller& c) { return c.epoch().value; }),
+                    epoch);
     }
 
     void a_lagging_controller_catches_up_from_a_snapshot() {
@@ -319,14 +320,14 @@ private slots:
         for (int i = 0; i < 2000 && !log_start_advanced(); ++i)
             QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention(std::to_string(100'000 + i)), wait_timeout_ms);
         QVERIFY(log_start_advanced());
-        QVERIFY(cluster.active()->snapshots() >= 1);
+        QCOMPARE_GE(cluster.active()->snapshots(), 1);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("70000"), wait_timeout_ms);
-        QVERIFY(lagging.start().has_value());
+        QVERIFY(lagging.start());
         QTRY_COMPARE_WITH_TIMEOUT(lagging.retention(), std::string("70000"), wait_timeout_ms);
-        QVERIFY(lagging.snapshots() >= 1);
+        QCOMPARE_GE(lagging.snapshots(), 1);
         // The state is restored from the snapshot on disk.
         lagging.kill();
-        QVERIFY(lagging.start().has_value());
+        QVERIFY(lagging.start());
         QTRY_COMPARE_WITH_TIMEOUT(lagging.retention(), std::string("70000"), wait_timeout_ms);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("80000"), wait_timeout_ms);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("80000"), wait_timeout_ms);
@@ -350,7 +351,7 @@ private slots:
         // Its sync failed too, so it rejoins the quorum only after a restart.
         full->kill();
         full->disk.heal();
-        QVERIFY(full->start().has_value());
+        QVERIFY(full->start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("80000"), wait_timeout_ms);
     }
 
@@ -359,10 +360,10 @@ private slots:
         QVERIFY(cluster.start());
         ControllerTestNode& machine = *cluster.machines[0];
         write_many_records(cluster);
-        QTRY_VERIFY_WITH_TIMEOUT(machine.snapshots() >= 1, wait_timeout_ms);
+        QTRY_COMPARE_GE_WITH_TIMEOUT(machine.snapshots(), 1, wait_timeout_ms);
         machine.stop();
-        QVERIFY(machine.disk.content(std::string(log_folder) + "/00000000000000000000.log").empty());
-        QVERIFY(machine.start().has_value());
+        VERIFY_EMPTY(machine.disk.content(std::string(log_folder) + "/00000000000000000000.log"));
+        QVERIFY(machine.start());
         QTRY_VERIFY_WITH_TIMEOUT(machine.active(), wait_timeout_ms);
         QCOMPARE(machine.retention(), std::string("100199"));
     }
@@ -371,7 +372,7 @@ private slots:
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
         Observer observer(cluster);
-        QVERIFY(observer.opened.has_value());
+        QVERIFY(observer.opened);
         QTRY_VERIFY_WITH_TIMEOUT(observer.online(), wait_timeout_ms);
         QCOMPARE(observer.retention(), std::string("60000"));
         const std::int64_t epoch = observer.epoch();
@@ -389,7 +390,7 @@ private slots:
         const auto log_start = [](controller::Controller& c) {
             return c.quorum().core().log().start().value;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(machine.on_loop(log_start) > 0, wait_timeout_ms);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(machine.on_loop(log_start), 0, wait_timeout_ms);
         Observer observer(cluster);
         QTRY_COMPARE_WITH_TIMEOUT(observer.retention(), std::string("100199"), wait_timeout_ms);
         const auto files = observer.disk.files();

@@ -110,15 +110,15 @@ private slots:
             "/data/controller-101/__cluster_metadata-0/00000000000000000000.log";
         {
             SingleControllerFixture rig(disk);
-            QVERIFY(rig.opened.has_value());
-            QVERIFY(rig.set_retention("60000").has_value());
+            QVERIFY(rig.opened);
+            QVERIFY(rig.set_retention("60000"));
             // Capture what would remain of the file if the power failed now.
             disk.power_cut();
             log = disk.content(file);
         }
         disk.put(file, log);
         SingleControllerFixture rig(disk);
-        QVERIFY2(rig.opened.has_value(), rig.opened ? "" : rig.opened.error().detail.c_str());
+        QVERIFY(rig.opened);
         QCOMPARE(rig.retention(), std::string("60000"));
     }
     void every_start_begins_a_new_epoch() {
@@ -126,12 +126,12 @@ private slots:
         std::int32_t first = 0;
         {
             SingleControllerFixture rig(disk);
-            QVERIFY(rig.opened.has_value());
+            QVERIFY(rig.opened);
             first = rig.observer.epoch;
-            QVERIFY(rig.set_retention("60000").has_value());
+            QVERIFY(rig.set_retention("60000"));
         }
         SingleControllerFixture rig(disk);
-        QVERIFY(rig.opened.has_value());
+        QVERIFY(rig.opened);
         QCOMPARE(rig.observer.epoch, first + 1);
         QCOMPARE(rig.retention(), std::string("60000"));
     }
@@ -139,14 +139,14 @@ private slots:
         test::MemoryDisk disk;
         {
             SingleControllerFixture rig(disk);
-            QVERIFY(rig.opened.has_value());
-            QVERIFY(rig.set_retention("60000").has_value());
+            QVERIFY(rig.opened);
+            QVERIFY(rig.set_retention("60000"));
             disk.fail_operation(1);
             QVERIFY(!rig.set_retention("70000").has_value());
             disk.heal();
             QVERIFY(rig.wait_for_active()); // It is elected again.
             QCOMPARE(rig.retention(), std::string("60000"));
-            QVERIFY(rig.set_retention("80000").has_value());
+            QVERIFY(rig.set_retention("80000"));
             QCOMPARE(rig.retention(), std::string("80000"));
         }
         SingleControllerFixture restarted(disk);

@@ -27,7 +27,7 @@ private slots:
         QCOMPARE(quotas.take("alice", "app", 1, true, now), base::Duration(seconds(4)));
         QCOMPARE(quotas.take("alice", "app", 1, true, now + seconds(1)), base::Duration(seconds(3)));
         QCOMPARE(quotas.take("alice", "app", 1, true, now + seconds(4)), base::Duration::zero());
-        QVERIFY(quotas.take("alice", "app", 1, true, now + seconds(4)) > base::Duration::zero());
+        QCOMPARE_GT(quotas.take("alice", "app", 1, true, now + seconds(4)), base::Duration::zero());
     }
     void older_clients_are_throttled_instead_of_rejected() {
         controller::MutationQuotas quotas(image_, settings_);
@@ -49,7 +49,7 @@ private slots:
         record.value = 1;
         metadata::ClusterImage image;
         metadata::ImageDelta delta;
-        QVERIFY(image.apply(record, base::Offset(0), base::LeaderEpoch(1), delta).has_value());
+        QVERIFY(image.apply(record, base::Offset(0), base::LeaderEpoch(1), delta));
         controller::MutationQuotas quotas(image, settings_);
         const Instant now{seconds(1000)};
         QCOMPARE(quotas.take("bob", "app", 13, false, now), base::Duration(seconds(2)));

@@ -14,11 +14,10 @@ private slots:
         platform::PosixDisk disk;
         QVERIFY(!(*controller::read_quorum_state(disk, folder)).has_value());
         QVERIFY(controller::write_quorum_state(
-                    disk, folder,
-                    {base::BrokerId(101), base::LeaderEpoch(7), base::BrokerId(103), {base::BrokerId(101)}})
-                    .has_value());
+            disk, folder,
+            {base::BrokerId(101), base::LeaderEpoch(7), base::BrokerId(103), {base::BrokerId(101)}}));
         const auto state = controller::read_quorum_state(disk, folder);
-        QVERIFY(state.has_value());
+        QVERIFY(state);
         QCOMPARE((*state)->epoch.value, 7);
         QCOMPARE((*state)->leader.value, 101);
         QCOMPARE((*state)->voted.value, 103);
@@ -31,7 +30,7 @@ private slots:
             std::ofstream(folder / "quorum-state") << content;
             const auto state = controller::read_quorum_state(disk, folder);
             QVERIFY(!state.has_value());
-            QVERIFY(state.error().detail.find("quorum-state") != std::string::npos);
+            VERIFY_CONTAINS(state.error().detail, "quorum-state");
         }
     }
 };

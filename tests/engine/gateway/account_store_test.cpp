@@ -62,25 +62,33 @@ private slots:
         gateway::AccountStore store = old_store();
         const gateway::Cluster &orders = stored_cluster(store, "orders"),
                                &backup = stored_cluster(store, "backup");
-        QVERIFY(orders.info.state == msk::ClusterState::active && !orders.work);
-        QVERIFY(orders.operations.at(0).state == gateway::OperationState::update_complete);
-        QVERIFY(orders.info.provisioned->monitoring == msk::EnhancedMonitoring::per_broker);
-        QVERIFY(orders.settings.at("num.partitions") == "3" && orders.scram_users.contains("alice"));
-        QVERIFY(backup.info.state == msk::ClusterState::updating && backup.work->storage);
-        QVERIFY(backup.info.provisioned->volume_gib == 10 && backup.work->wanted->volume_gib == 20);
+        QCOMPARE(orders.info.state, msk::ClusterState::active);
+        QVERIFY(!orders.work);
+        QCOMPARE(orders.operations.at(0).state, gateway::OperationState::update_complete);
+        QCOMPARE(orders.info.provisioned->monitoring, msk::EnhancedMonitoring::per_broker);
+        QCOMPARE(orders.settings.at("num.partitions"), "3");
+        VERIFY_CONTAINS(orders.scram_users, "alice");
+        QCOMPARE(backup.info.state, msk::ClusterState::updating);
+        QVERIFY(backup.work->storage);
+        QCOMPARE(backup.info.provisioned->volume_gib, 10);
+        QCOMPARE(backup.work->wanted->volume_gib, 20);
         QCOMPARE(store.msk.configurations.begin()->second.revisions.size(), 2U);
         const gateway::ReplicatorEntry& replicator = store.msk.replicators.begin()->second;
-        QVERIFY(replicator.replication.topics.naming == gateway::TopicNaming::identical &&
-                !replicator.syncs.empty());
+        QCOMPARE(replicator.replication.topics.naming, gateway::TopicNaming::identical);
+        QVERIFY(!replicator.syncs.empty());
         QCOMPARE(store.msk.connections.begin()->second.cluster_arn, orders.info.arn);
-        QVERIFY(store.iam.users.at("alice").access_keys.size() == 1 && store.iam.deleted_keys.size() == 1);
+        QCOMPARE(store.iam.users.at("alice").access_keys.size(), 1);
+        QCOMPARE(store.iam.deleted_keys.size(), 1);
         QCOMPARE(store.secrets_manager.find("AmazonMSK_alice", 0)->scram_credentials()->password,
                  "alice-secret");
         QCOMPARE(store.kms.find("alias/volumes")->arn, backup.info.provisioned->encryption.kms_key);
         QCOMPARE(store.acm_pca.authorities.begin()->second.certificates.size(), 1U);
-        QVERIFY(store.ec2.subnet_azs.at("subnet-0b") == 1 && store.ec2.security_groups.contains("sg-0a"));
+        QCOMPARE(store.ec2.subnet_azs.at("subnet-0b"), 1);
+        VERIFY_CONTAINS(store.ec2.security_groups, "sg-0a");
         QCOMPARE(store.cloudwatch.alarms.at("offline").metric.dimension("Cluster Name"), "orders");
-        QVERIFY(store.logs.groups.contains("brokers") && store.settings.slow && !store.rates.date.empty());
+        VERIFY_CONTAINS(store.logs.groups, "brokers");
+        QVERIFY(store.settings.slow);
+        QVERIFY(!store.rates.date.empty());
         QCOMPARE(store.auto_scaling.clusters.at(orders.info.arn).policy->target_percent, 60.0);
     }
 
@@ -88,7 +96,7 @@ private slots:
         const gateway::AccountStore store = old_store();
         const base::JsonObject saved =
             base::parse_object(base::json_text(gateway::store_document(store))).value();
-        QVERIFY(gateway::read_store(saved).value() == store);
+        QCOMPARE(gateway::read_store(saved).value(), store);
         const auto now = scalars_of(saved);
         base::JsonObject expected = document_;
         expected["version"] = 5; // The older build accepts only 1, so it cannot erase what it does not know.
@@ -113,7 +121,7 @@ private slots:
             rejected += store ? 0 : 1;
             value = std::move(original);
         });
-        QVERIFY(rejected > 300);
+        QCOMPARE_GT(rejected, 300);
     }
 
     void a_broken_invariant_is_an_error() {
@@ -146,7 +154,8 @@ private slots:
               {R"({"version": 1, "clusters": {"a": 5}})", "clusters.a must be an object"}}) {
             std::ofstream(folder / "account.json") << content;
             const auto store = gateway::load_account_store(folder);
-            QVERIFY(!store && store.error().detail.starts_with((folder / "account.json").string()));
+            QVERIFY(!store);
+            VERIFY_STARTS_WITH(store.error().detail, (folder / "account.json").string());
             QVERIFY2(store.error().detail.find(cause) != std::string::npos, cause);
         }
     }
@@ -190,12 +199,13 @@ private slots:
         gateway::AccountStore copied = moved;
 
         gateway::relocate_account(moved, "/account");
-        QVERIFY(moved.journal.folder == "/account" &&
-                stored_cluster(moved, "orders").work.value().monitoring);
+        QCOMPARE(moved.journal.folder, "/account");
+        QVERIFY(stored_cluster(moved, "orders").work.value().monitoring);
 
         std::ofstream(copied.journal.folder + "/account.json") << "{}";
         gateway::relocate_account(copied, "/account");
-        QVERIFY(copied.msk.clusters.size() == 1 && copied.auto_scaling.clusters.empty());
+        QCOMPARE(copied.msk.clusters.size(), 1);
+        VERIFY_EMPTY(copied.auto_scaling.clusters);
     }
 };
 

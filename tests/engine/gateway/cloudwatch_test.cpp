@@ -185,7 +185,7 @@ private slots:
         history.record(61, {lagging_mapping("billing", 10)});
         const gateway::CloudWatchMetric lag{
             "AWS/Lambda", "OffsetLag", {gateway::MetricDimension{"FunctionName", "billing"}}};
-        QVERIFY(history.metrics("us-east-1") == std::vector{lag});
+        QCOMPARE(history.metrics("us-east-1"), std::vector{lag});
         QCOMPARE(history.metrics("eu-west-1").at(0).dimension("DeliveryStreamName"), "archive");
         const gateway::MetricQuery average{.statistic = "Average", .period_s = 60};
         QCOMPARE(gateway::period_statistics(history.samples("", lag), average, {0, 120}),

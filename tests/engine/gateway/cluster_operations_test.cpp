@@ -39,19 +39,24 @@ private slots:
     void an_update_changes_the_description_only_when_it_completes() {
         gateway::Cluster cluster = active_cluster();
         const std::string arn = begin_growth(cluster);
-        QVERIFY(arn.starts_with("arn:aws:kafka:us-east-1:000000000000:cluster-operation/orders/1/"));
-        QVERIFY(cluster.info.state == msk::ClusterState::updating &&
-                cluster.info.active_operation_arn == arn);
+        VERIFY_STARTS_WITH(arn, "arn:aws:kafka:us-east-1:000000000000:cluster-operation/orders/1/");
+        QCOMPARE(cluster.info.state, msk::ClusterState::updating);
+        QCOMPARE(cluster.info.active_operation_arn, arn);
         QCOMPARE(progress_of(cluster), "PENDING IN_PROGRESS PENDING PENDING");
-        QVERIFY(gateway::advance_operation(cluster) && !gateway::advance_operation(cluster));
+        QVERIFY(gateway::advance_operation(cluster));
+        QVERIFY(!gateway::advance_operation(cluster));
         QCOMPARE(progress_of(cluster), "UPDATE_IN_PROGRESS COMPLETED IN_PROGRESS PENDING");
-        QVERIFY(cluster.info.provisioned->volume_gib == 10 && cluster.work->since == 1000);
+        QCOMPARE(cluster.info.provisioned->volume_gib, 10);
+        QCOMPARE(cluster.work->since, 1000);
 
         gateway::end_operation(cluster, {}, 2000);
         QCOMPARE(progress_of(cluster), "UPDATE_COMPLETE COMPLETED COMPLETED COMPLETED");
-        QVERIFY(cluster.info.state == msk::ClusterState::active && cluster.info.active_operation_arn.empty());
-        QVERIFY(cluster.info.provisioned->volume_gib == 20 && cluster.info.current_version != "K1");
-        QVERIFY(!cluster.work && cluster.settings.contains("num.partitions"));
+        QCOMPARE(cluster.info.state, msk::ClusterState::active);
+        VERIFY_EMPTY(cluster.info.active_operation_arn);
+        QCOMPARE(cluster.info.provisioned->volume_gib, 20);
+        QCOMPARE_NE(cluster.info.current_version, "K1");
+        QVERIFY(!cluster.work);
+        VERIFY_CONTAINS(cluster.settings, "num.partitions");
     }
 
     void a_failed_update_leaves_the_cluster_as_it_was() {
@@ -61,7 +66,7 @@ private slots:
         QCOMPARE(progress_of(cluster), "UPDATE_FAILED COMPLETED FAILED PENDING");
         QCOMPARE(cluster.operations.back().error_message, "The disk is full.");
         cluster.operations.clear();
-        QVERIFY(cluster == active_cluster());
+        QCOMPARE(cluster, active_cluster());
     }
 
     void a_reboot_has_its_own_states_and_keeps_the_version() {
@@ -69,11 +74,12 @@ private slots:
         const gateway::PendingWork work{.wanted = cluster.info.provisioned, .reboot_broker = 1};
         gateway::begin_operation(
             cluster, {gateway::OperationType::reboot_node, "REBOOT_BROKER", work, {}, {}}, "request", 0);
-        QVERIFY(cluster.info.state == msk::ClusterState::rebooting_broker &&
-                gateway::advance_operation(cluster));
-        QVERIFY(progress_of(cluster).starts_with("REBOOT_IN_PROGRESS"));
+        QCOMPARE(cluster.info.state, msk::ClusterState::rebooting_broker);
+        QVERIFY(gateway::advance_operation(cluster));
+        VERIFY_STARTS_WITH(progress_of(cluster), "REBOOT_IN_PROGRESS");
         gateway::end_operation(cluster, {}, 0);
-        QVERIFY(progress_of(cluster).starts_with("REBOOT_COMPLETE") && cluster.info == active_cluster().info);
+        VERIFY_STARTS_WITH(progress_of(cluster), "REBOOT_COMPLETE");
+        QCOMPARE(cluster.info, active_cluster().info);
     }
 
     void a_failed_creation_fails_the_cluster() {
@@ -82,7 +88,8 @@ private slots:
         cluster.work.emplace();
         QVERIFY(!gateway::advance_operation(cluster));
         gateway::end_operation(cluster, "No free address.", 0);
-        QVERIFY(cluster.info.state == msk::ClusterState::failed && cluster.operations.empty());
+        QCOMPARE(cluster.info.state, msk::ClusterState::failed);
+        VERIFY_EMPTY(cluster.operations);
         QCOMPARE(cluster.info.state_info.message, "No free address.");
     }
 
@@ -93,15 +100,16 @@ private slots:
             arns.push_back(begin_growth(cluster));
             gateway::end_operation(cluster, {}, 0);
         }
-        QVERIFY(cluster.operations.size() == 200 && cluster.operations.front().arn == arns[1]);
+        QCOMPARE(cluster.operations.size(), 200);
+        QCOMPARE(cluster.operations.front().arn, arns[1]);
     }
 
     void storage_can_be_increased_again_after_six_hours() {
         constexpr base::TimestampMs hour = 3'600'000;
         gateway::Cluster cluster = active_cluster();
         cluster.storage_grown_at = 10 * hour;
-        QVERIFY(!gateway::storage_cooldown_elapsed({}, cluster, 16 * hour - 1) &&
-                gateway::storage_cooldown_elapsed({}, cluster, 16 * hour));
+        QVERIFY(!gateway::storage_cooldown_elapsed({}, cluster, 16 * hour - 1));
+        QVERIFY(gateway::storage_cooldown_elapsed({}, cluster, 16 * hour));
         QVERIFY(gateway::storage_cooldown_elapsed({.skip_cooldown = true}, cluster, 10 * hour));
     }
 };

@@ -66,7 +66,7 @@ private slots:
         const auto refusal =
             account.call("riparium", "AdoptCluster",
                          base::json_text(base::JsonObject{{"folder", path}, {"document", path}}));
-        QVERIFY(base::text_at(refusal, "message").starts_with("An attached cluster"));
+        VERIFY_STARTS_WITH(base::text_at(refusal, "message"), "An attached cluster");
     }
 
     void a_cluster_and_its_referenced_resources_are_saved_before_the_response() {
@@ -77,10 +77,12 @@ private slots:
             "clusterArn");
         gateway::AccountStore store = account.on_disk();
         const gateway::Cluster& cluster = store.msk.clusters.at(arn);
-        QVERIFY(cluster.info.state == msk::ClusterState::creating &&
-                cluster.work->wanted == cluster.info.provisioned);
-        QVERIFY(cluster.info.provisioned->volume_gib == 1000 && !cluster.master_key.empty());
-        QVERIFY(store.kms.find("k1") && store.ec2.subnet_azs.at("subnet-b") == 1);
+        QCOMPARE(cluster.info.state, msk::ClusterState::creating);
+        QCOMPARE(cluster.work->wanted, cluster.info.provisioned);
+        QCOMPARE(cluster.info.provisioned->volume_gib, 1000);
+        QVERIFY(!cluster.master_key.empty());
+        QVERIFY(store.kms.find("k1"));
+        QCOMPARE(store.ec2.subnet_azs.at("subnet-b"), 1);
         QCOMPARE(base::text_at(account.create_cluster("orders"), "__type"), "ConflictException");
     }
 
@@ -92,10 +94,10 @@ private slots:
             "encryptionInfo": {"encryptionAtRest": {"dataVolumeKMSKeyId": "k1"}},
             "loggingInfo": {"brokerLogs": {"cloudWatchLogs": {"enabled": true, "logGroup": "g"},
                                            "s3": {"enabled": true, "bucket": "../up"}}})");
-        QVERIFY(base::text_at(response, "message").find("bucket") != std::string::npos);
+        VERIFY_CONTAINS(base::text_at(response, "message"), "bucket");
         account.call("riparium", "PutSettings", R"({"slow": true})"); // Saves the in-memory state.
         expected.settings.slow = true;
-        QVERIFY(account.on_disk() == expected);
+        QCOMPARE(account.on_disk(), expected);
     }
 
     void a_call_that_cannot_be_saved_fails_and_changes_nothing() {
@@ -127,8 +129,8 @@ private slots:
         const std::string key =
             base::text_at(account.call("iam", "CreateAccessKey", alice), "AccessKey.AccessKeyId");
         account.call("iam", "DeleteUser", alice);
-        QVERIFY(account.on_disk().iam.users.empty() &&
-                account.on_disk().iam.deleted_keys == std::vector{key});
+        VERIFY_EMPTY(account.on_disk().iam.users);
+        QCOMPARE(account.on_disk().iam.deleted_keys, std::vector{key});
     }
 
     void a_configuration_that_a_cluster_uses_cannot_be_deleted() {
@@ -156,12 +158,12 @@ private slots:
         };
         QCOMPARE(register_target("MinCapacity"), "ValidationException");
         QCOMPARE(register_target("MaxCapacity"), "");
-        QVERIFY(account.on_disk().auto_scaling.clusters.at(arn).target.max_gib == 2000);
+        QCOMPARE(account.on_disk().auto_scaling.clusters.at(arn).target.max_gib, 2000);
         account.call("kafka", "DeleteCluster", fmt::format(R"({{"clusterArn": "{}"}})", arn));
         QTRY_VERIFY(account.on_disk().msk.clusters.empty());
         const auto targets = account.call("application-autoscaling", "DescribeScalableTargets",
                                           R"({"ServiceNamespace": "kafka"})");
-        QVERIFY(targets.at("ScalableTargets").as_array().empty());
+        VERIFY_EMPTY(targets.at("ScalableTargets").as_array());
     }
 };
 

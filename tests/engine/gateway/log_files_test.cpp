@@ -28,7 +28,7 @@ private slots:
         TemporaryLogGroup group;
         for (char letter = 'a'; letter <= 'k'; ++letter)
             group.put(std::string(gateway::LogFiles::segment_bytes, letter));
-        QVERIFY(group.files.stored_bytes() <= gateway::LogFiles::max_bytes);
+        QCOMPARE_LE(group.files.stored_bytes(), gateway::LogFiles::max_bytes);
         const auto events = group.files.read().value();
         QCOMPARE(events.front().message[0], 'e');
         QCOMPARE(events.back().message[0], 'k');
@@ -46,7 +46,8 @@ private slots:
     void a_stream_that_is_created_again_is_empty() {
         TemporaryLogGroup group;
         group.put("old");
-        QVERIFY(group.files.delete_stream("a") && group.files.create_stream("a", 0));
+        QVERIFY(group.files.delete_stream("a"));
+        QVERIFY(group.files.create_stream("a", 0));
         group.put("new");
         QCOMPARE(group.files.read().value().at(0).message, "new");
     }
@@ -57,7 +58,7 @@ private slots:
         group.files.expire(std::numeric_limits<base::TimestampMs>::max());
         QCOMPARE(group.files.stored_bytes(), 0U);
         group.put("new");
-        QVERIFY(group.files.read().value().at(0).id > old_id);
+        QCOMPARE_GT(group.files.read().value().at(0).id, old_id);
     }
 };
 

@@ -103,7 +103,8 @@ private slots:
         SimulatedConnector it;
         it.worker_state = api::WorkerStatus::State::starting;
         it.run(60);
-        QVERIFY(it.states() == "CREATING" && !it.seen.status);
+        QCOMPARE(it.states(), "CREATING");
+        QVERIFY(!it.seen.status);
         it.worker_state = api::WorkerStatus::State::running;
         it.run(5);
         QCOMPARE(it.states(), "RUNNING");
@@ -166,7 +167,7 @@ private slots:
         it.stored.settings.strict = true;
         it.run(20);
         QCOMPARE(it.states(), "RUNNING UPDATE_COMPLETE");
-        QVERIFY(!it.seen.status->config.contains("repair"));
+        VERIFY_NOT_CONTAINS(it.seen.status->config, "repair");
     }
 
     void pause_resume_and_restart_reach_the_workers() {
@@ -224,7 +225,8 @@ private slots:
         it.run(60);
         it.commands = 0;
         it.run(600);
-        QVERIFY(it.commands == 0 && it.stored.workers() == 2);
+        QCOMPARE(it.commands, 0);
+        QCOMPARE(it.stored.workers(), 2);
     }
 
     void a_stored_plugin_cannot_name_a_folder_outside_the_account() {

@@ -38,7 +38,7 @@ private slots:
         std::map<std::string, gateway::ServiceModel, std::less<>> models;
         for (const std::string_view text : gateway::embedded_models()) {
             const auto model = gateway::ServiceModel::parse(text);
-            QVERIFY2(model, model ? "" : model.error().detail.c_str());
+            QVERIFY(model);
             models[model->name] = *model;
         }
         const std::vector<gateway::Service> services = gateway::declared_services();
@@ -59,16 +59,17 @@ private slots:
         QCOMPARE(table_errors({good}), "");
         QCOMPARE(table_errors({}), "things GetThing has 0 rows in the table.");
         QCOMPARE(table_errors({good, good}), "things GetThing has 2 rows in the table.");
-        QVERIFY(with(&Operation::name, "GetOther").contains("GetOther has no model"));
-        QVERIFY(with(&Operation::effect, Effect{}).contains("whether it writes"));
-        QVERIFY(with(&Operation::effect, Effect::writes).contains("writes on a GET route"));
-        QVERIFY(with(&Operation::permission, Permission()).contains("no permission"));
-        QVERIFY(with(&Operation::permission, gateway::needs("", gateway::any_resource))
-                    .contains("no IAM action"));
-        QVERIFY(with(&Operation::permission, gateway::needs("a:B", {gateway::Resource::Type::arn, "arn"}))
-                    .contains("\"arn\", which its input lacks"));
-        QVERIFY(with(&Operation::permission, gateway::needs_on_topic({{wire::AclOperation::create}}))
-                    .contains("\"topicName\", which its input lacks"));
+        VERIFY_CONTAINS(with(&Operation::name, "GetOther"), "GetOther has no model");
+        VERIFY_CONTAINS(with(&Operation::effect, Effect{}), "whether it writes");
+        VERIFY_CONTAINS(with(&Operation::effect, Effect::writes), "writes on a GET route");
+        VERIFY_CONTAINS(with(&Operation::permission, Permission()), "no permission");
+        VERIFY_CONTAINS(with(&Operation::permission, gateway::needs("", gateway::any_resource)),
+                        "no IAM action");
+        VERIFY_CONTAINS(
+            with(&Operation::permission, gateway::needs("a:B", {gateway::Resource::Type::arn, "arn"})),
+            "\"arn\", which its input lacks");
+        VERIFY_CONTAINS(with(&Operation::permission, gateway::needs_on_topic({{wire::AclOperation::create}})),
+                        "\"topicName\", which its input lacks");
     }
     /// Catches a row that was copied without changing its action.
     void an_action_has_the_name_of_its_operation() {

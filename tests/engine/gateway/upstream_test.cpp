@@ -119,11 +119,11 @@ private slots:
         const auto json = [](const char* service, const char* target, const char* body) {
             return actions_of(service, {"POST", "/", {{"x-amz-target", target}}, {}, body});
         };
-        QVERIFY(actions_of("s3", {"DELETE", "/abc/k?x"}).contains("s3:DeleteObject arn:aws:s3:::abc/k"));
-        QVERIFY(actions_of("s3", {"PUT", "/abc?x&policy"}).contains("s3:PutBucketPolicy"));
-        QVERIFY(actions_of("s3", {"PUT", "/abc/k", {{"x-amz-copy-source", "//src/s"}}}).endsWith(":::src/s"));
-        QVERIFY(
-            actions_of("lambda", {"PUT", "/2015-03-31/functions/f/code/x"}).contains("UpdateFunctionCode"));
+        VERIFY_CONTAINS(actions_of("s3", {"DELETE", "/abc/k?x"}), "s3:DeleteObject arn:aws:s3:::abc/k");
+        VERIFY_CONTAINS(actions_of("s3", {"PUT", "/abc?x&policy"}), "s3:PutBucketPolicy");
+        VERIFY_ENDS_WITH(actions_of("s3", {"PUT", "/abc/k", {{"x-amz-copy-source", "//src/s"}}}), ":::src/s");
+        VERIFY_CONTAINS(actions_of("lambda", {"PUT", "/2015-03-31/functions/f/code/x"}),
+                        "UpdateFunctionCode");
         for (const char* name : {"secret:function:mine", "secret%252Fcode", "secret//"})
             QCOMPARE(actions_of("lambda", {"GET", fmt::format("/2015-03-31/functions/{}", name)}),
                      "InvalidRequest");
@@ -166,15 +166,15 @@ private slots:
         QCOMPARE(call_riparium(*account, "ListObjects", "{\"bucket\": \"data\"}"),
                  "{\"prefixes\":[\"day=1/\"],\"objects\":[{\"key\":\"a "
                  "b&c\",\"size\":7,\"time\":1000}],\"nextToken\":\"t\"}");
-        QVERIFY(call_riparium(*account, "ListObjects", "{\"bucket\": \"none\"}").contains("NoSuchBucket"));
-        QVERIFY(call_riparium(*account, "GetObjectPreview", "{\"bucket\": \"data\", \"key\": \"k\"}")
-                    .contains("\"text\":\"hello\""));
+        VERIFY_CONTAINS(call_riparium(*account, "ListObjects", "{\"bucket\": \"none\"}"), "NoSuchBucket");
+        VERIFY_CONTAINS(call_riparium(*account, "GetObjectPreview", "{\"bucket\": \"data\", \"key\": \"k\"}"),
+                        "\"text\":\"hello\"");
         const auto save_to = [&](const QString& path) {
             return call_riparium(*account, "SaveObject",
                                  base::json_text(base::JsonObject{
                                      {"bucket", "data"}, {"key", "k"}, {"path", path.toStdString()}}));
         };
-        QVERIFY(save_to(home.filePath("missing/saved")).contains("cannot be written"));
+        VERIFY_CONTAINS(save_to(home.filePath("missing/saved")), "cannot be written");
         QCOMPARE(save_to(home.filePath("saved")), "{}");
         QFile saved(home.filePath("saved"));
         QVERIFY(saved.open(QIODevice::ReadOnly));
@@ -183,7 +183,7 @@ private slots:
         account.reset();
         QVERIFY(QDir().rename(home.filePath("own"), home.filePath("moved")));
         account = open_unlistening(home.filePath("moved"));
-        QVERIFY(call_riparium(*account, "ListBuckets").contains("UpstreamUnavailableException"));
+        VERIFY_CONTAINS(call_riparium(*account, "ListBuckets"), "UpstreamUnavailableException");
     }
 };
 

@@ -66,7 +66,7 @@ private slots:
         const QList<QByteArray> parts = call.split(' ');
         const QString result =
             validated_input(parts[0], parts[1], base::parse_object(parts[2].data()).value());
-        QVERIFY2(result.contains(error), qPrintable(result));
+        VERIFY_CONTAINS(result, error);
     }
     void members_that_no_handler_implements_are_dropped() {
         QCOMPARE(validated_input("iam", "CreateUser", {{"UserName", "alice"}, {"Other", 1}}),
@@ -88,17 +88,18 @@ private slots:
     void string_length_is_counted_in_characters() {
         std::string name;
         for (int i = 0; i < 255; ++i) name += "\u00e9";
-        QVERIFY(validated_input("monitoring", "DescribeAlarms", {{"AlarmNamePrefix", name}}).startsWith('{'));
-        QVERIFY(validated_input("monitoring", "DescribeAlarms", {{"AlarmNamePrefix", name + 'x'}})
-                    .endsWith("must be 1 to 255 characters long."));
+        VERIFY_STARTS_WITH(validated_input("monitoring", "DescribeAlarms", {{"AlarmNamePrefix", name}}), '{');
+        VERIFY_ENDS_WITH(validated_input("monitoring", "DescribeAlarms", {{"AlarmNamePrefix", name + 'x'}}),
+                         "must be 1 to 255 characters long.");
     }
     void overrides_replace_botocores_limits() {
         QCOMPARE(validated_input("sts", "GetSessionToken", {{"DurationSeconds", 3}}),
                  R"({"DurationSeconds":3})");
-        QVERIFY(
-            validated_input("kafka", "UpdateBrokerCount",
-                            {{"clusterArn", "a"}, {"currentVersion", "b"}, {"targetNumberOfBrokerNodes", 30}})
-                .startsWith('{'));
+        VERIFY_STARTS_WITH(
+            validated_input(
+                "kafka", "UpdateBrokerCount",
+                {{"clusterArn", "a"}, {"currentVersion", "b"}, {"targetNumberOfBrokerNodes", 30}}),
+            '{');
     }
     void a_malformed_model_is_rejected() {
         for (const char* members :

@@ -49,8 +49,8 @@ private slots:
         const auto assignment = assign_range({subscriber("b", {1, 2}), subscriber("a", {1, 2})},
                                              {{numbered(1), 3}, {numbered(2), 3}});
         for (const int topic : {1, 2}) {
-            QVERIFY((assignment.at("a").at(numbered(topic)) == std::set<std::int32_t>{0, 1}));
-            QVERIFY((assignment.at("b").at(numbered(topic)) == std::set<std::int32_t>{2}));
+            QCOMPARE(assignment.at("a").at(numbered(topic)), (std::set<std::int32_t>{0, 1}));
+            QCOMPARE(assignment.at("b").at(numbered(topic)), std::set<std::int32_t>{2});
         }
     }
     void range_leaves_surplus_members_without_partitions() {
@@ -95,7 +95,7 @@ private slots:
                 std::size_t min_count = 1000, max_count = 0;
                 for (const Subscriber& member : members) {
                     for (const auto& [topic, indexes] : assignment.at(member.id)) {
-                        QVERIFY(member.topics.contains(topic));
+                        VERIFY_CONTAINS(member.topics, topic);
                         for (const std::int32_t index : indexes) ++readers[{topic, index}];
                     }
                     min_count = std::min(min_count, count_of(assignment.at(member.id)));
@@ -134,9 +134,9 @@ private slots:
             for (Subscriber& member : members) {
                 member.before = assignment.at(member.id);
                 QVERIFY(!member.before.empty());
-                QVERIFY(count_of(member.before) <= (max_readers * parts + count - 1) / count);
+                QCOMPARE_LE(count_of(member.before), (max_readers * parts + count - 1) / count);
                 for (const auto& [topic, indexes] : member.before)
-                    for (const std::int32_t index : indexes) QVERIFY(++readers[index] <= max_readers);
+                    for (const std::int32_t index : indexes) QCOMPARE_LE(++readers[index], max_readers);
             }
             QCOMPARE(readers.size(), parts);
             QCOMPARE(moved(members, assign_simple(members, all)), 0U);

@@ -126,7 +126,9 @@ private slots:
         group.settle();
         QCOMPARE(group.error_of(first), ErrorCode::fenced_instance_id);
         const auto joined = group.joined(second).value();
-        QVERIFY(joined.leader == group.a.member && joined.members.empty() && !joined.skip_assignment);
+        QCOMPARE(joined.leader, group.a.member);
+        VERIFY_EMPTY(joined.members);
+        QVERIFY(!joined.skip_assignment);
         QCOMPARE(group.heartbeat(joined, "b"), ErrorCode::none);
     }
 

@@ -44,11 +44,11 @@ private slots:
                 groups::check_heartbeat(request, version, {.consumer_heartbeat_interval_ms = 500});
             return !checked && checked.error().code == ErrorCode::invalid_request;
         };
-        QVERIFY(invalid(HeartbeatParams{"orders", "", 1}, 0) &&
-                invalid(HeartbeatParams{"orders", "", -1}, 0));
+        QVERIFY(invalid(HeartbeatParams{"orders", "", 1}, 0));
+        QVERIFY(invalid(HeartbeatParams{"orders", "", -1}, 0));
         QVERIFY(!invalid(ConsumerClient{""}.request(), 0)); // The broker generates the member id.
-        QVERIFY(invalid(HeartbeatParams{"orders", "a", 1, " "}) &&
-                invalid(HeartbeatParams{"orders", "a", 1, "desk", " "}));
+        QVERIFY(invalid(HeartbeatParams{"orders", "a", 1, " "}));
+        QVERIFY(invalid(HeartbeatParams{"orders", "a", 1, "desk", " "}));
         QVERIFY(invalid(ConsumerClient{.id = "a", .rebalance_ms = -1}.request()));
         QVERIFY(invalid(ConsumerClient{.id = "a", .owned = {{base::TopicId(), {0}}}}.request()));
         auto join = ConsumerClient{"a"}.request();
@@ -100,11 +100,16 @@ private slots:
             group.coordinator->consumer_heartbeat(group.now, {group.next_token(), 1, "renamed", host},
                                                   HeartbeatParams{"orders", "a", 4});
             group.perform();
-            QVERIFY(group.member().client_id == "renamed" && group.member().client_host == host);
+            QCOMPARE(group.member().client_id, "renamed");
+            QCOMPARE(group.member().client_host, host);
         }
         const auto& member = group.member();
-        QVERIFY(member.instance_id == "desk" && member.rack_id == "east" && member.assignor == "range");
-        QVERIFY(member.rebalance_timeout_ms == 0 && member.pattern == "o.*" && member.topics.size() == 2);
+        QCOMPARE(member.instance_id, "desk");
+        QCOMPARE(member.rack_id, "east");
+        QCOMPARE(member.assignor, "range");
+        QCOMPARE(member.rebalance_timeout_ms, 0);
+        QCOMPARE(member.pattern, "o.*");
+        QCOMPARE(member.topics.size(), 2);
     }
 
     void an_unchanged_assignment_is_repeated_only_for_a_full_request() {
@@ -137,11 +142,11 @@ private slots:
             OneConsumer group{groups::Settings()};
             const auto before = group.member();
             group.send({.subscribed_topic_names = std::vector<std::string>{"t", "other"}});
-            QVERIFY(group.member().assigned == before.assigned);
+            QCOMPARE(group.member().assigned, before.assigned);
             QCOMPARE(group.member().previous_epoch, before.previous_epoch);
             HeartbeatParams request{.subscribed_topic_names = std::vector<std::string>{"other"}};
             if (!still_owned) request.topic_partitions.emplace();
-            QVERIFY(group.send(request).assignment.value().topic_partitions.empty());
+            VERIFY_EMPTY(group.send(request).assignment.value().topic_partitions);
             QCOMPARE(group.member().revoking.empty(), !still_owned);
             request.topic_partitions.emplace();
             QVERIFY(!group.send(request).assignment);
@@ -155,7 +160,7 @@ private slots:
         group.wait(seconds(1));
         group.ask(ConsumerClient{"b"}.request());
         group.send({.subscribed_topic_names = std::vector<std::string>{"other"}});
-        QVERIFY(group.member().assigned.empty());
+        VERIFY_EMPTY(group.member().assigned);
     }
 
     void a_regex_is_authorized_again_when_the_principal_changes() {
@@ -166,7 +171,7 @@ private slots:
         group.send({});
         QCOMPARE(group.member().assigned.size(), 1U);
         group.send({.subscribed_topic_regex = ""});
-        QVERIFY(group.stored().patterns().empty());
+        VERIFY_EMPTY(group.stored().patterns());
     }
 
     void queued_heartbeats_are_written_in_batches_of_limited_size() {
@@ -197,7 +202,8 @@ private slots:
         const auto failing = group.ask(ConsumerClient{"b"}.request());
         const auto unchanged = group.ask({"orders", "a", 2});
         group.wait(seconds(4));
-        QVERIFY(group.is_pending(failing) && group.is_pending(unchanged));
+        QVERIFY(group.is_pending(failing));
+        QVERIFY(group.is_pending(unchanged));
         group.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(group.error_of(unchanged), ErrorCode::none);
         group.ask({"orders", "a", 2, {}, "east"});
@@ -227,7 +233,7 @@ private slots:
         group.topic_access["eve"] = {"User:eve", [](std::string_view) { return false; }};
         group.ask(ConsumerClient{"eve", {}, "o.*"}.request());
         group.settle();
-        QVERIFY(group.stored().target("eve").empty());
+        VERIFY_EMPTY(group.stored().target("eve"));
     }
 
     void without_an_assignment_interval_a_clock_step_back_delays_nothing() {

@@ -140,7 +140,7 @@ private slots:
         fixture.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(joins)->error_code,
                  wire_code(ErrorCode::coordinator_not_available));
-        QVERIFY(fixture.coordinator->groups().empty());
+        VERIFY_EMPTY(fixture.coordinator->groups());
     }
 
     void a_pending_heartbeat_fails_on_write_timeout_or_coordinator_change() {
@@ -199,7 +199,7 @@ private slots:
         ConsumerClient c{.id = "c", .topics = {"other"}};
         (void)fixture.send_heartbeat(c);
         (void)fixture.send_heartbeat(fixture.a); // The copy in `old` never sees this response.
-        QVERIFY(fixture.a.epoch > old.epoch);
+        QCOMPARE_GT(fixture.a.epoch, old.epoch);
         QCOMPARE(fixture.send_heartbeat(old), ErrorCode::none);
         QCOMPARE(old.epoch, fixture.a.epoch);
     }
@@ -226,7 +226,7 @@ private slots:
         QCOMPARE(fixture.send_heartbeat(b), ErrorCode::none);
         ConsumerClient again{.id = "a3", .instance = "desk"};
         QCOMPARE(fixture.send_heartbeat(again), ErrorCode::none);
-        QVERIFY(again.owned == before);
+        QCOMPARE(again.owned, before);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(b.epoch, epoch);
         a.epoch = epoch;
@@ -315,7 +315,7 @@ private slots:
             QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
             if (heartbeats % 2 == 0) fixture.topics.make("new" + std::to_string(heartbeats), 1);
         }
-        QVERIFY(heartbeats > 5);
+        QCOMPARE_GT(heartbeats, 5);
         QCOMPARE(a.count(), std::size_t{5});
 
         // A new subscriber's permissions do not wait for the next scan.
@@ -323,7 +323,7 @@ private slots:
         ConsumerClient eve{.id = "eve", .topics = {}, .pattern = a.pattern};
         QCOMPARE(fixture.send_heartbeat(eve), ErrorCode::none);
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
-        QVERIFY(a.count() <= 2);
+        QCOMPARE_LE(a.count(), 2);
     }
 
     void a_regex_matches_only_topics_that_all_its_subscribers_may_describe() {
@@ -391,7 +391,7 @@ private slots:
         ConsumerClient c{.id = "c", .topics = {"other"}};
         const std::int32_t before = fixture.a.epoch;
         fixture.settle_members({&fixture.a, &fixture.b, &c});
-        QVERIFY(fixture.a.epoch > before);
+        QCOMPARE_GT(fixture.a.epoch, before);
         // It has owned the partition since that epoch.
         QCOMPARE(commit_code(fixture, fixture.a, mine, before), std::int16_t{0});
         QCOMPARE(commit_code(fixture, fixture.a, theirs, before), wire_code(ErrorCode::stale_member_epoch));
@@ -455,7 +455,7 @@ private slots:
         fixture.perform();
         QCOMPARE(fixture.response_to<groups::Deleted>(deleted)->code, ErrorCode::none);
         fixture.fail_over();
-        QVERIFY(fixture.coordinator->groups().empty());
+        VERIFY_EMPTY(fixture.coordinator->groups());
     }
 
     void invalid_heartbeats_are_rejected_and_create_no_group() {
@@ -478,7 +478,7 @@ private slots:
         QCOMPARE(code([](Request& r) { r.member_epoch = 3; }), ErrorCode::group_id_not_found);
         QCOMPARE(code([](Request& r) { r.subscribed_topic_regex = "[z-a]"; }),
                  ErrorCode::invalid_regular_expression);
-        QVERIFY(fixture.coordinator->groups().empty());
+        VERIFY_EMPTY(fixture.coordinator->groups());
     }
 };
 

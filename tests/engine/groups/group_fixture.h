@@ -7,6 +7,7 @@
 #include "engine/groups/request_params.h"
 #include "engine/groups/response_error.h"
 #include "kafka/groups/coordinator.h"
+#include "support/checks.h"
 
 #include <QTest>
 
@@ -79,7 +80,7 @@ public:
             if (record.value) value = base::Bytes(*record.value);
             std::optional<std::int64_t> producer;
             if (transaction) producer = transaction->id;
-            QVERIFY(coordinator->replay(record.key, value, producer).has_value());
+            QVERIFY(coordinator->replay(record.key, value, producer));
         }
         coordinator->loaded(now);
         perform();

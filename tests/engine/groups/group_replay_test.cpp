@@ -29,7 +29,7 @@ private slots:
         for (const auto& entry : group.log) truncate(*group.coordinator, entry.record);
         for (const auto& record : share.log) truncate(*share.core, record);
         const std::vector<base::Byte> unknown_type{0, 99};
-        QVERIFY(group.coordinator->replay(unknown_type, std::nullopt).has_value());
+        QVERIFY(group.coordinator->replay(unknown_type, std::nullopt));
         QVERIFY(!*share.core->replay(unknown_type, std::nullopt));
     }
 
@@ -43,7 +43,7 @@ private slots:
         group.log.insert(group.log.begin(), {groups::offset_record("orders", "t", 0, {5})});
         group.fail_over();
         QCOMPARE(group.coordinator->list({}).at(0).group_type, "classic");
-        QVERIFY(group.taken_over.empty());
+        VERIFY_EMPTY(group.taken_over);
 
         ShareFixture share;
         share.join("a");
@@ -79,7 +79,7 @@ private slots:
             value.members[0].session_timeout = 9000;
             group.restore(value);
             QVERIFY(group.is_leader("a"));
-            QVERIFY(group.rebalance_timeout() == seconds(timeout < 0 ? 9 : 0));
+            QCOMPARE(group.rebalance_timeout(), seconds(timeout < 0 ? 9 : 0));
         }
     }
 
@@ -94,7 +94,7 @@ private slots:
             value.assigned_partitions.emplace_back().partitions = {2};
             groups::ConsumerGroup group;
             group.apply(groups::Entry<Value>{"a", value});
-            QVERIFY(group.member("a")->state == groups::ConsumerMember::State::unreleased_partitions);
+            QCOMPARE(group.member("a")->state, groups::ConsumerMember::State::unreleased_partitions);
             for (const std::int32_t partition : {0, 1, 2})
                 QCOMPARE(group.member("a")->assignment_epoch_of({}, partition), partition == 0 ? 5 : 7);
         }
@@ -120,7 +120,8 @@ private slots:
         group.apply(groups::Entry<wire::ShareGroupCurrentMemberAssignmentValue>{"gone"});
         group.apply(groups::assignment_record(member));
         group.apply(groups::metadata_record(member));
-        QVERIFY(group.members().size() == 1 && *group.member("a") == member);
+        QCOMPARE(group.members().size(), 1);
+        QCOMPARE(*group.member("a"), member);
     }
 };
 

@@ -38,7 +38,7 @@ private slots:
         GroupFixture fixture;
         const auto first = *fixture.joined(fixture.join({}));
         QCOMPARE(first.error_code, number(ErrorCode::member_id_required));
-        QVERIFY(first.member_id.starts_with("app-"));
+        VERIFY_STARTS_WITH(first.member_id, "app-");
         const auto joined = *fixture.joined(fixture.join({.member = first.member_id}));
         QCOMPARE(joined.error_code, std::int16_t{0});
         QCOMPARE(joined.generation_id, 1);
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(again.members.size(), std::size_t{2});
         const auto second = *fixture.joined(newcomer);
         QCOMPARE(second.leader, alone.member_id);
-        QVERIFY(second.members.empty()); // Only the leader gets the member list.
+        VERIFY_EMPTY(second.members); // Only the leader gets the member list.
     }
 
     void each_member_receives_the_assignment_from_the_leader() {
@@ -118,7 +118,7 @@ private slots:
             (void)fixture.heartbeat(fixture.first);
         }
         const auto joined = fixture.joined(newcomer);
-        QVERIFY(joined.has_value());
+        QVERIFY(joined);
         QCOMPARE(joined->members.size(), std::size_t{1});
         QCOMPARE(fixture.heartbeat(fixture.first), ErrorCode::unknown_member_id);
     }
@@ -166,7 +166,7 @@ private slots:
         fixture.sync(lead, {{desk.member_id, "three"}});
         fixture.sync(desk);
         const auto again = *fixture.joined(fixture.join({.instance = "desk"}));
-        QVERIFY(again.member_id != desk.member_id);
+        QCOMPARE_NE(again.member_id, desk.member_id);
         QCOMPARE(again.generation_id, desk.generation_id);
         QCOMPARE(fixture.part(fixture.sync(again)), std::string("three"));
         QCOMPARE(fixture.heartbeat(lead), ErrorCode::none);
@@ -227,7 +227,7 @@ private slots:
         QCOMPARE(code({.group = ""}), number(ErrorCode::invalid_group_id));
         QCOMPARE(code({.protocols = {}}), number(ErrorCode::inconsistent_group_protocol));
         QCOMPARE(code({.member = "unknown"}), number(ErrorCode::unknown_member_id));
-        QVERIFY(fixture.coordinator->groups().empty()); // Invalid requests create no group.
+        VERIFY_EMPTY(fixture.coordinator->groups()); // Invalid requests create no group.
     }
 
     void a_new_coordinator_restores_the_group_from_the_log() {
@@ -251,7 +251,7 @@ private slots:
         TwoMemberGroupFixture fixture;
         QCOMPARE(fixture.coordinator->take_changed(), std::set<std::string>{"orders"});
         (void)fixture.heartbeat(fixture.first);
-        QVERIFY(fixture.coordinator->take_changed().empty());
+        VERIFY_EMPTY(fixture.coordinator->take_changed());
         fixture.commit(5, {.group = "plain"});
         QCOMPARE(fixture.coordinator->take_changed(), std::set<std::string>{"plain"});
         fixture.leave(fixture.second.member_id);

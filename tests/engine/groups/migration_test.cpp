@@ -96,7 +96,7 @@ private:
         if (last != ErrorCode::none) return on_error(last);
         wire::ConsumerProtocolAssignment part;
         const auto bytes = base::Buffer::copy_of(base::Bytes(synced->assignment).subspan(2));
-        QVERIFY(wire::decode(bytes, 1, part).has_value());
+        QVERIFY(wire::decode(bytes, 1, part));
         const auto before = std::exchange(owned, {});
         for (const auto& topic : part.assigned_partitions)
             owned.insert(topic.partitions.begin(), topic.partitions.end());
@@ -156,7 +156,7 @@ private slots:
         fixture.act(12, true);
         QVERIFY(fixture.all_read);
         QCOMPARE(fixture.coordinator->describe_consumers("orders").group_state, std::string("Stable"));
-        QVERIFY(fixture.modern.count() > 0);
+        QCOMPARE_GT(fixture.modern.count(), 0);
         fixture.fail_over();
         fixture.act(3, true);
         QVERIFY(fixture.all_read);

@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(group.error_of(group.commit(1, {group.a.member, 3})), ErrorCode::rebalance_in_progress);
         const auto join = group.join(group.a);
         group.settle(ErrorCode::not_leader_or_follower);
-        QVERIFY(group.error_of(join) != ErrorCode::none);
+        QCOMPARE_NE(group.error_of(join), ErrorCode::none);
         QCOMPARE(group.state(), "CompletingRebalance");
     }
 
@@ -153,7 +153,8 @@ private slots:
         QCOMPARE(group.part(group.sync(restarted)), assignment_bytes({2, 3}));
         ConsumerClient upgraded{.id = "new", .instance = "b"};
         QCOMPARE(group.send_heartbeat(upgraded), ErrorCode::none);
-        QVERIFY(upgraded.epoch == 3 && upgraded.count() == 2);
+        QCOMPARE(upgraded.epoch, 3);
+        QCOMPARE(upgraded.count(), 2);
         QCOMPARE(group.heartbeat(restarted, "b"), ErrorCode::fenced_instance_id);
     }
 
@@ -230,9 +231,8 @@ private slots:
         group.topics.remove("t");
         QCOMPARE(group.part(group.sync(group.leader)),
                  test_support::with_version(wire::ConsumerProtocolAssignment(), 1));
-        QVERIFY(group.coordinator->describe_consumers("orders")
-                    .members.at(0)
-                    .assignment.topic_partitions.empty());
+        VERIFY_EMPTY(
+            group.coordinator->describe_consumers("orders").members.at(0).assignment.topic_partitions);
     }
 
     void a_classic_member_is_told_to_rejoin_until_it_has_revoked_an_unsubscribed_topic() {

@@ -137,7 +137,7 @@ private slots:
         const auto commit = group.commit(5);
         group.wait(milliseconds(4999));
         QVERIFY(group.is_pending(commit));
-        QVERIFY(group.coordinator->next_deadline() == group.now.instant + milliseconds(1));
+        QCOMPARE(group.coordinator->next_deadline(), group.now.instant + milliseconds(1));
         group.wait(milliseconds(1));
         QCOMPARE(group.error_of(commit), ErrorCode::coordinator_not_available);
     }
@@ -157,7 +157,8 @@ private slots:
         QCOMPARE(group.pending_appends(), 0U);
         group.delete_offset("t");
         group.settle();
-        QVERIFY(group.committed("t", 0) == -1 && group.committed("t", 1) == 5);
+        QCOMPARE(group.committed("t", 0), -1);
+        QCOMPARE(group.committed("t", 1), 5);
     }
 
     void a_group_that_is_being_deleted_accepts_no_request() {
@@ -176,7 +177,7 @@ private slots:
             for (const auto token : {group.delete_group(), group.delete_offset("t")})
                 QCOMPARE(group.error_of(token), ErrorCode::group_id_not_found);
             QCOMPARE(group.state(), "Dead");
-            QVERIFY(group.coordinator->list({}).empty());
+            VERIFY_EMPTY(group.coordinator->list({}));
             group.coordinator->topic_deleted(group.now, "t");
             group.wait(seconds(2));
             QCOMPARE(group.pending_appends(), 1U);
@@ -202,7 +203,8 @@ private slots:
             for (const char* topic : {"t", "other"}) group.commit(5, {.topic = topic});
             group.ask(member.request());
             group.wait(seconds(2));
-            QVERIFY(group.committed("t") == 5 && group.committed("other") == -1);
+            QCOMPARE(group.committed("t"), 5);
+            QCOMPARE(group.committed("other"), -1);
             group.leave("a");
             group.wait(seconds(2));
             QCOMPARE(group.state(), "Dead");

@@ -88,7 +88,7 @@ private slots:
     void fetching_uncommitted_offsets_is_not_an_error() {
         GroupFixture fixture;
         QCOMPARE(fixture.committed("t", 0, "unknown"), std::int64_t{-1});
-        QVERIFY(fixture.coordinator->offsets("unknown", std::nullopt).empty());
+        VERIFY_EMPTY(fixture.coordinator->offsets("unknown", std::nullopt));
     }
 
     void offsets_expire_only_after_the_group_has_been_empty_for_the_retention_time() {
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(fixture.committed(), std::int64_t{-1});
         QCOMPARE(fixture.state(), std::string("Dead"));
         fixture.fail_over();
-        QVERIFY(fixture.coordinator->groups().empty()); // The deletion is in the log too.
+        VERIFY_EMPTY(fixture.coordinator->groups()); // The deletion is in the log too.
     }
 
     void offsets_of_subscribed_topics_cannot_be_deleted() {
@@ -154,7 +154,7 @@ private slots:
         QCOMPARE(remove(), ErrorCode::group_id_not_found);
         fixture.fail_over();
         QCOMPARE(fixture.committed(), std::int64_t{-1});
-        QVERIFY(fixture.coordinator->groups().empty());
+        VERIFY_EMPTY(fixture.coordinator->groups());
     }
 
     void a_group_outlives_its_last_offset_until_the_retention_check() {
@@ -164,7 +164,7 @@ private slots:
         fixture.perform();
         QCOMPARE(fixture.coordinator->groups().size(), std::size_t{1});
         fixture.wait(groups::Settings().retention_check);
-        QVERIFY(fixture.coordinator->groups().empty());
+        VERIFY_EMPTY(fixture.coordinator->groups());
     }
 
     void deleting_a_topic_deletes_its_offsets() {
@@ -236,7 +236,7 @@ private slots:
         const test_support::FakeTopics topics;
         groups::Coordinator coordinator({}, topics);
         const std::vector<base::Byte> share_group_key{0, 11, 0, 1, 'a'};
-        QVERIFY(coordinator.replay(share_group_key, std::nullopt).has_value());
+        QVERIFY(coordinator.replay(share_group_key, std::nullopt));
         const std::vector<base::Byte> malformed{0, 1, 0, 99};
         QCOMPARE(coordinator.replay(malformed, std::nullopt).has_value(), false);
     }

@@ -63,15 +63,15 @@ private slots:
         QCOMPARE(report.generation_before, 1);
         QCOMPARE(report.generation, 2);
         QCOMPARE(report.protocol, std::string("range"));
-        QVERIFY(report.pause == milliseconds(700));
+        QCOMPARE(report.pause, milliseconds(700));
         QCOMPARE(report.parts.size(), std::size_t{2});
         QCOMPARE(report.parts[0].client_id, std::string("two"));
-        QVERIFY(report.parts[0].cause == Cause::joined);
-        QVERIFY(report.parts[0].before.empty());
-        QVERIFY(report.parts[0].after == partitions_of_topic_t({1}));
-        QVERIFY(report.parts[1].cause == Cause::none);
-        QVERIFY(report.parts[1].before == partitions_of_topic_t({0, 1}));
-        QVERIFY(report.parts[1].after == partitions_of_topic_t({0}));
+        QCOMPARE(report.parts[0].cause, Cause::joined);
+        VERIFY_EMPTY(report.parts[0].before);
+        QCOMPARE(report.parts[0].after, partitions_of_topic_t({1}));
+        QCOMPARE(report.parts[1].cause, Cause::none);
+        QCOMPARE(report.parts[1].before, partitions_of_topic_t({0, 1}));
+        QCOMPARE(report.parts[1].after, partitions_of_topic_t({0}));
     }
 
     void leaving_and_session_timeout_are_distinct_causes() {
@@ -81,13 +81,13 @@ private slots:
             {.member = fixture.first.member_id, .client = "one", .metadata = subscription_bytes({"t"})}));
         fixture.sync(fixture.first, {{fixture.first.member_id, assignment_bytes({0, 1})}});
         const groups::Part& left = fixture.rebalances.back().parts[0];
-        QVERIFY(left.cause == Cause::left);
+        QCOMPARE(left.cause, Cause::left);
         QVERIFY(!left.stays);
-        QVERIFY(left.before == partitions_of_topic_t({1}));
+        QCOMPARE(left.before, partitions_of_topic_t({1}));
         fixture.wait(seconds(11));
         const groups::Rebalance& last = fixture.rebalances.back();
-        QVERIFY(last.protocol.empty()); // The group is empty.
-        QVERIFY(last.parts[0].cause == Cause::session_timeout);
+        VERIFY_EMPTY(last.protocol); // The group is empty.
+        QCOMPARE(last.parts[0].cause, Cause::session_timeout);
         QCOMPARE(last.parts[0].timeout_ms, 10'000);
     }
 
@@ -96,20 +96,20 @@ private slots:
         const std::string both = subscription_bytes({"t", "u"});
         fixture.join_again(both, both);
         fixture.assign({0}, {1});
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::subscribed);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::subscribed);
 
         fixture.join_again(both, both, "topic t grew");
         fixture.assign({0, 2}, {1});
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::new_partitions_found);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::new_partitions_found);
         QCOMPARE(fixture.rebalances.back().parts[0].client_reason, std::string("topic t grew"));
 
         // A cooperative member reports its partitions, revokes those that it loses, and then rejoins.
         fixture.join_again(subscription_bytes({"t", "u"}, partitions_of_topic_t({0, 2})), both);
         fixture.assign({0}, {1});
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::rejoined);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::rejoined);
         fixture.join_again(subscription_bytes({"t", "u"}, partitions_of_topic_t({0})), both);
         fixture.assign({0}, {1, 2});
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::revoked_partitions);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::revoked_partitions);
     }
 
     void a_static_member_restart_is_reported_without_a_new_generation() {
@@ -122,10 +122,10 @@ private slots:
         const groups::Rebalance& report = fixture.rebalances.back();
         QCOMPARE(report.generation, report.generation_before);
         QCOMPARE(report.parts.size(), std::size_t{1});
-        QVERIFY(report.parts[0].cause == Cause::restarted);
+        QCOMPARE(report.parts[0].cause, Cause::restarted);
         QCOMPARE(report.parts[0].member, after.member_id);
-        QVERIFY(report.parts[0].before == partitions_of_topic_t({0, 1}));
-        QVERIFY(report.parts[0].after == partitions_of_topic_t({0, 1}));
+        QCOMPARE(report.parts[0].before, partitions_of_topic_t({0, 1}));
+        QCOMPARE(report.parts[0].after, partitions_of_topic_t({0, 1}));
     }
 
     void a_new_coordinator_knows_the_previous_assignment() {
@@ -139,9 +139,9 @@ private slots:
             {.member = fixture.first.member_id, .client = "one", .metadata = subscription_bytes({"t"})}));
         fixture.sync(fixture.first, {{fixture.first.member_id, assignment_bytes({0, 1})}});
         const groups::Rebalance& report = fixture.rebalances.back();
-        QVERIFY(report.parts[0].before == partitions_of_topic_t({1}));
-        QVERIFY(report.parts[1].before == partitions_of_topic_t({0}));
-        QVERIFY(report.parts[1].after == partitions_of_topic_t({0, 1}));
+        QCOMPARE(report.parts[0].before, partitions_of_topic_t({1}));
+        QCOMPARE(report.parts[1].before, partitions_of_topic_t({0}));
+        QCOMPARE(report.parts[1].after, partitions_of_topic_t({0, 1}));
     }
 
     void a_consumer_protocol_rebalance_is_reported_after_reconciliation() {
@@ -156,7 +156,7 @@ private slots:
         const groups::Rebalance joined = fixture.rebalances.back();
         QVERIFY(!joined.protocol.empty());
         QCOMPARE(joined.parts[0].member, std::string("b"));
-        QVERIFY(joined.parts[0].cause == Cause::joined);
+        QCOMPARE(joined.parts[0].cause, Cause::joined);
         QCOMPARE(joined.parts[0].after.at("t").size(), std::size_t{2});
         QCOMPARE(joined.parts[1].before.at("t").size(), std::size_t{4});
         QCOMPARE(joined.parts[1].after.at("t").size(), std::size_t{2});
@@ -164,11 +164,11 @@ private slots:
         b.epoch = groups::leaving_epoch;
         (void)fixture.ask(b.request());
         fixture.settle_members({&a});
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::left);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::left);
         fixture.wait(seconds(46));
-        QVERIFY(fixture.rebalances.back().parts[0].cause == Cause::session_timeout);
+        QCOMPARE(fixture.rebalances.back().parts[0].cause, Cause::session_timeout);
         QCOMPARE(fixture.rebalances.back().parts[0].timeout_ms, 45'000);
-        QVERIFY(fixture.rebalances.back().protocol.empty());
+        VERIFY_EMPTY(fixture.rebalances.back().protocol);
     }
 
     void a_deposed_coordinator_reports_no_rebalance() {
@@ -212,7 +212,8 @@ private slots:
         fixture.wait(seconds(1));
         fixture.settle_members({&b});
         const groups::Part& removed = fixture.rebalances.back().parts.at(1);
-        QVERIFY(removed.cause == Cause::rebalance_timeout && removed.timeout_ms == 2000);
+        QCOMPARE(removed.cause, Cause::rebalance_timeout);
+        QCOMPARE(removed.timeout_ms, 2000);
     }
 
     void causes_are_reported_in_the_order_in_which_they_occurred() {
@@ -224,8 +225,10 @@ private slots:
         fixture.leave("", "c");
         fixture.sync(fixture.joined(fixture.join(fixture.b)).value());
         const auto& parts = fixture.rebalances.back().parts;
-        QVERIFY(parts.at(0).cause == Cause::removed && parts[0].timeout_ms == 0);
-        QVERIFY(parts.at(1).cause == Cause::subscribed && parts.at(2).cause == Cause::left);
+        QCOMPARE(parts.at(0).cause, Cause::removed);
+        QCOMPARE(parts[0].timeout_ms, 0);
+        QCOMPARE(parts.at(1).cause, Cause::subscribed);
+        QCOMPARE(parts.at(2).cause, Cause::left);
     }
 
     void only_readable_consumer_subscriptions_are_compared() {
@@ -241,7 +244,7 @@ private slots:
             fixture.sync(first, {{first.member_id, assignment_bytes({0})}});
             fixture.sync(fixture.joined(fixture.join(again)).value());
             const groups::Part& part = fixture.rebalances.back().parts.at(0);
-            QVERIFY(part.cause == Cause::rejoined);
+            QCOMPARE(part.cause, Cause::rejoined);
             QCOMPARE(part.before.empty(), again.type != "consumer");
         }
     }

@@ -15,7 +15,7 @@ private slots:
         resolver.request("(");
         for (int i = 0; i < 1000; ++i) resolver.request("t");
         resolver.begin_turn();
-        QVERIFY((resolver.advance(topics) == groups::RegexResolver::Results{{"t", {"t"}}}));
+        QCOMPARE(resolver.advance(topics), (groups::RegexResolver::Results{{"t", {"t"}}}));
         QVERIFY(!resolver.pending());
     }
 

@@ -4,6 +4,7 @@
 #include "engine/groups/fake_topics.h"
 #include "engine/groups/response_error.h"
 #include "kafka/groups/share/share_groups.h"
+#include "support/checks.h"
 
 #include <QTest>
 
@@ -43,7 +44,8 @@ struct ShareFixture {
             std::optional<base::Bytes> value;
             if (record.value) value = base::Bytes(*record.value);
             const auto replayed = core->replay(base::Bytes(record.key), value);
-            QVERIFY(replayed && *replayed);
+            QVERIFY(replayed);
+            QVERIFY(*replayed);
         }
         core->loaded(now);
         taken_over = core->take_ready().taken_over;

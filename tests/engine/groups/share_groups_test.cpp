@@ -133,7 +133,7 @@ private slots:
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::coordinator_not_available);
         QVERIFY(!fixture.core->find("workers"));
-        QVERIFY(fixture.calls.empty());
+        VERIFY_EMPTY(fixture.calls);
     }
 
     void the_id_of_a_group_of_another_type_is_rejected() {
@@ -163,8 +163,7 @@ private slots:
         QCOMPARE(response.responses[0].partitions.at(1).error_code,
                  static_cast<std::int16_t>(ErrorCode::unknown_topic_or_partition));
         QCOMPARE(fixture.calls.at(0).partitions.at(0).start, std::int64_t{40});
-        QVERIFY(
-            (fixture.core->find("workers")->progress().initialized.at(jobs) == std::set<std::int32_t>{1}));
+        QCOMPARE(fixture.core->find("workers")->progress().initialized.at(jobs), std::set<std::int32_t>{1});
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         fixture.core->alter_offsets(fixture.now, 901, request);
@@ -211,7 +210,7 @@ private slots:
         QCOMPARE(response.responses.at(0).error_code, std::int16_t{0});
         QCOMPARE(response.responses.at(1).error_code,
                  static_cast<std::int16_t>(ErrorCode::unknown_topic_or_partition));
-        QVERIFY(fixture.core->find("workers")->progress().empty());
+        VERIFY_EMPTY(fixture.core->find("workers")->progress());
     }
 
     void a_pending_heartbeat_fails_with_not_coordinator_on_resignation() {
@@ -246,13 +245,13 @@ private slots:
                 std::set<std::int32_t> read;
                 std::size_t min_count = 100, max_count = 0;
                 for (const auto& [id, parts] : assignment) {
-                    QVERIFY(parts.contains(topic));
+                    VERIFY_CONTAINS(parts, topic);
                     read.insert(parts.at(topic).begin(), parts.at(topic).end());
                     min_count = std::min(min_count, parts.at(topic).size());
                     max_count = std::max(max_count, parts.at(topic).size());
                 }
                 QCOMPARE(read.size(), static_cast<std::size_t>(partitions));
-                QVERIFY(max_count - min_count <= 1);
+                QCOMPARE_LE(max_count - min_count, 1);
             }
     }
 
@@ -264,7 +263,7 @@ private slots:
         const auto again = assign_simple(
             {subscriber("a", {topic}, assignment.at("a")), subscriber("b", {topic}, assignment.at("b"))},
             all);
-        QVERIFY(again == assignment);
+        QCOMPARE(again, assignment);
     }
 };
 

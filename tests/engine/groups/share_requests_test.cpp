@@ -57,7 +57,8 @@ private slots:
         group.send();
         group.client_host = "/10.0.0.1";
         group.send();
-        QVERIFY(group.member().rack_id == "east" && group.member().client_host == "/10.0.0.1");
+        QCOMPARE(group.member().rack_id, "east");
+        QCOMPARE(group.member().client_host, "/10.0.0.1");
         QVERIFY(group.send({.subscribed_topic_names = std::vector<std::string>{"jobs"}}).assignment);
         QCOMPARE(group.log.size(), written + 3);
     }
@@ -75,7 +76,7 @@ private slots:
         QCOMPARE(group.core->describe("workers").members.at(0).assignment.topic_partitions.size(), 1U);
         QCOMPARE(group.send().assignment.value().topic_partitions.size(), 1U);
         group.send({.subscribed_topic_names = std::vector<std::string>{"unknown"}});
-        QVERIFY(group.member().assigned.empty());
+        VERIFY_EMPTY(group.member().assigned);
         QCOMPARE(group.member().previous_epoch, 2);
     }
 
@@ -85,9 +86,10 @@ private slots:
         const groups::Partitions jobs{{group.jobs, {0, 1}}}, mail{{group.mail, {0, 1}}};
         for (const auto& [member, topic] : {std::pair("a", "jobs"), {"b", "unknown"}, {"c", "mail"}}) {
             group.join(member, {topic});
-            QVERIFY(group.state().target("a") == jobs);
+            QCOMPARE(group.state().target("a"), jobs);
         }
-        QVERIFY(group.state().target("b").empty() && group.state().target("c") == mail);
+        VERIFY_EMPTY(group.state().target("b"));
+        QCOMPARE(group.state().target("c"), mail);
         QVERIFY(group.state().has_target("b"));
         group.leave("c");
         QVERIFY(!group.state().has_target("c"));
@@ -103,7 +105,7 @@ private slots:
         group.pass(milliseconds(49999));
         QCOMPARE(group.state().members().size(), 1U);
         group.pass(milliseconds(1));
-        QVERIFY(group.state().members().empty());
+        VERIFY_EMPTY(group.state().members());
     }
 
     void a_group_is_visible_only_after_a_write_that_may_outlast_its_requests() {
@@ -113,8 +115,11 @@ private slots:
         group.pass(milliseconds(4999));
         group.core->tick(group.now);
         group.settle();
-        QVERIFY(group.answers.empty() && group.calls.empty() && group.appends.size() == 1);
-        QVERIFY(!group.core->find("workers") && group.core->list({}).empty());
+        VERIFY_EMPTY(group.answers);
+        VERIFY_EMPTY(group.calls);
+        QCOMPARE(group.appends.size(), 1);
+        QVERIFY(!group.core->find("workers"));
+        VERIFY_EMPTY(group.core->list({}));
         group.pass(milliseconds(1));
         for (const auto token : requests)
             QCOMPARE(group.error_of(token), ErrorCode::coordinator_not_available);
@@ -125,7 +130,9 @@ private slots:
             filters.types_filter = {type};
             return !group.core->list(filters).empty();
         };
-        QVERIFY(listed("stable", "Share") && !listed("Empty", "share") && !listed("Stable", "classic"));
+        QVERIFY(listed("stable", "Share"));
+        QVERIFY(!listed("Empty", "share"));
+        QVERIFY(!listed("Stable", "classic"));
     }
 
     void a_heartbeat_does_not_overtake_the_removal_of_its_member() {
@@ -141,7 +148,7 @@ private slots:
         group.release();
         QCOMPARE(group.error_of(heartbeat), ErrorCode::unknown_member_id);
         group.restart();
-        QVERIFY(group.taken_over.empty());
+        VERIFY_EMPTY(group.taken_over);
     }
 
     void queued_heartbeats_are_written_in_batches_of_limited_size() {
@@ -178,7 +185,7 @@ private slots:
         group.join("b");
         QCOMPARE(group.calls.size(), 1U);
         group.complete_call({ErrorCode::none, ErrorCode::not_coordinator});
-        QVERIFY(group.state().progress().init_requested.empty());
+        VERIFY_EMPTY(group.state().progress().init_requested);
         group.send();
         QCOMPARE(group.calls.at(1).partitions.at(0).index, 1);
     }
@@ -195,7 +202,8 @@ private slots:
         QCOMPARE(group.error_of(group.alter_offsets({"jobs"})), ErrorCode::coordinator_not_available);
         group.others.insert("workers");
         QCOMPARE(group.error_of(group.alter_offsets({"jobs"})), ErrorCode::group_id_not_found);
-        QVERIFY(group.calls.empty() && group.log.empty());
+        VERIFY_EMPTY(group.calls);
+        VERIFY_EMPTY(group.log);
     }
 
     void alter_offsets_reports_the_result_of_each_partition() {
@@ -225,7 +233,8 @@ private slots:
         group.holds_calls = true;
         const auto both = group.delete_offsets({"jobs", "mail"});
         group.complete_call({ErrorCode::not_coordinator, {}, {}, {}});
-        QVERIFY(error(both, 0) == ErrorCode::not_coordinator && error(both, 1) == ErrorCode::none);
+        QCOMPARE(error(both, 0), ErrorCode::not_coordinator);
+        QCOMPARE(error(both, 1), ErrorCode::none);
         QCOMPARE(error(group.delete_offsets({"mail"}), 0), ErrorCode::unknown_topic_or_partition);
         group.release();
         QCOMPARE(error(group.delete_offsets({"jobs"}), 0), ErrorCode::none);
@@ -270,7 +279,7 @@ private slots:
         for (const base::TopicId& topic : {group.jobs, group.mail, logs})
             group.core->topic_deleted(group.now, topic);
         group.settle();
-        QVERIFY(group.state().progress().empty());
+        VERIFY_EMPTY(group.state().progress());
     }
 
     void without_an_assignment_interval_a_clock_step_back_delays_nothing() {
@@ -288,7 +297,7 @@ private slots:
         group.join("a");
         group.core->tick(group.now);
         QCOMPARE(group.appends.size(), appends);
-        QVERIFY(group.core->next_deadline() == group.now.instant + milliseconds(45000));
+        QCOMPARE(group.core->next_deadline(), group.now.instant + milliseconds(45000));
     }
 };
 

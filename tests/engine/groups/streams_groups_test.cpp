@@ -31,7 +31,7 @@ private slots:
         StreamsClient a{"a"};
         QCOMPARE(group.converge({&a}), "NotReady");
         QCOMPARE(a.status(StreamsStatusCode::missing_source_topics), "Source topics t are missing.");
-        QVERIFY(a.last.topics_to_create.empty());
+        VERIFY_EMPTY(a.last.topics_to_create);
 
         group.topics.make("t", 2);
         QCOMPARE(group.converge({&a}), "NotReady");
@@ -40,10 +40,9 @@ private slots:
         for (const auto& topic : a.last.topics_to_create) group.topics.make(topic.name, topic.partitions);
         QCOMPARE(group.converge({&a}), "Stable");
         QCOMPARE(a.count(), 4);
-        QVERIFY(a.last.response.status->empty());
+        VERIFY_EMPTY(*a.last.response.status);
         QCOMPARE(group.rebalances.size(), 1U);
-        QVERIFY(
-            (group.rebalances[0].parts.at(0).after == Part::Partitions{{"t", {0, 1}}, {"words", {0, 1}}}));
+        QCOMPARE(group.rebalances[0].parts.at(0).after, (Part::Partitions{{"t", {0, 1}}, {"words", {0, 1}}}));
 
         group.topics.make("t", 3);
         QCOMPARE(group.converge({&a}), "NotReady");
@@ -60,7 +59,8 @@ private slots:
         QCOMPARE(b.count(), 0);
         a.delays_revocation = false;
         QCOMPARE(group.converge({&a, &b}), "Stable");
-        QVERIFY(a.count() == 4 && b.count() == 4);
+        QCOMPARE(a.count(), 4);
+        QCOMPARE(b.count(), 4);
         const std::size_t records = group.log.size();
         group.converge({&a, &b});
         QCOMPARE(group.log.size(), records);
@@ -94,8 +94,8 @@ private slots:
         group.wait(seconds(1));
         QCOMPARE(group.converge({&b}), "Stable");
         QCOMPARE(b.count(), 8);
-        QVERIFY(std::ranges::count(group.rebalances.back().parts, Cause::rebalance_timeout, &Part::cause) ==
-                1);
+        QCOMPARE(std::ranges::count(group.rebalances.back().parts, Cause::rebalance_timeout, &Part::cause),
+                 1);
         group.fail_over();
         group.wait(seconds(44));
         QCOMPARE(group.streams_state(), "Stable");
@@ -109,11 +109,12 @@ private slots:
         group.coordinator->configure_streams("orders", {});
         StreamsClient a{"a"}, b{"b"};
         QCOMPARE(group.converge({&a}), "Assigning");
-        QVERIFY(a.epoch > 0 && a.status(StreamsStatusCode::assignment_delayed).ends_with("rebalance delay."));
+        QCOMPARE_GT(a.epoch, 0);
+        VERIFY_ENDS_WITH(a.status(StreamsStatusCode::assignment_delayed), "rebalance delay.");
         group.wait(seconds(3));
         QCOMPARE(group.converge({&a}), "Stable");
         QCOMPARE(group.converge({&b, &a}), "Assigning");
-        QVERIFY(a.status(StreamsStatusCode::assignment_delayed).ends_with("assignment interval."));
+        VERIFY_ENDS_WITH(a.status(StreamsStatusCode::assignment_delayed), "assignment interval.");
         group.wait(seconds(1));
         QCOMPARE(group.converge({&a, &b}), "Stable");
     }
@@ -159,8 +160,8 @@ private slots:
         const auto endpoints = a.last.response.partitions_by_user_endpoint.value();
         QCOMPARE(endpoints.size(), 2U);
         QCOMPARE(endpoints[0].active_partitions.back().topic, "words");
-        QVERIFY(endpoints[0].active_partitions.back().partitions ==
-                endpoints[1].standby_partitions.at(0).partitions);
+        QCOMPARE(endpoints[0].active_partitions.back().partitions,
+                 endpoints[1].standby_partitions.at(0).partitions);
         group.leave_group(c);
         group.fail_over();
         group.beat(a);
@@ -176,7 +177,7 @@ private slots:
         request.shutdown_application = true;
         group.send(request);
         group.beat(b);
-        QVERIFY(b.status(StreamsStatusCode::shutdown_application).starts_with("Streams group member a "));
+        VERIFY_STARTS_WITH(b.status(StreamsStatusCode::shutdown_application), "Streams group member a ");
         group.leave_group(b);
         group.beat(b);
         QCOMPARE(b.status(StreamsStatusCode::shutdown_application), "");
@@ -213,7 +214,8 @@ private slots:
         }
         b.topology = {subtopology("0", {})};
         QCOMPARE(group.beat(b), ErrorCode::streams_invalid_topology);
-        QVERIFY(group.log.empty() && !group.coordinator->has("orders"));
+        VERIFY_EMPTY(group.log);
+        QVERIFY(!group.coordinator->has("orders"));
 
         group.coordinator->configure_streams("orders", {.initial_delay_ms = 0, .max_size = 1});
         QCOMPARE(group.converge({&a}), "Stable");
@@ -228,7 +230,8 @@ private slots:
         group.converge({&a});
         const std::int32_t old = a.epoch;
         group.converge({&a, &b});
-        QVERIFY(a.owned.contains({"0", 0}) && b.owned.contains({"0", 3}));
+        QVERIFY(a.owned.contains({"0", 0}));
+        QVERIFY(b.owned.contains({"0", 3}));
         group.fail_over();
         QCOMPARE(group.commit_as("a", old, 0), ErrorCode::none);
         QCOMPARE(group.commit_as("a", old, 3), ErrorCode::stale_member_epoch);
@@ -267,7 +270,7 @@ private slots:
             std::set<std::vector<base::Byte>> live_keys;
             for (const auto& [record, transaction] : group.log)
                 record.value ? void(live_keys.insert(record.key)) : void(live_keys.erase(record.key));
-            QVERIFY(live_keys.empty());
+            VERIFY_EMPTY(live_keys);
             group.fail_over();
             QVERIFY(!group.coordinator->has("orders"));
         }

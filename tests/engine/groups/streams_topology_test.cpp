@@ -160,7 +160,7 @@ private:
             }
             loads.insert(active.size() - before);
         }
-        QVERIFY(*loads.rbegin() - *loads.begin() <= 1);
+        QCOMPARE_LE(*loads.rbegin() - *loads.begin(), 1);
         QCOMPARE(std::ssize(active), ranges[0].count + ranges[1].count);
         for (const auto& [task, places] : holders) {
             const std::ptrdiff_t wanted = 1 + ranges[task.subtopology == "0" ? 0 : 1].standbys;

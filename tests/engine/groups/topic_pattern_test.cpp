@@ -57,7 +57,7 @@ private slots:
         QFETCH(QString, matching);
         QFETCH(QString, others);
         auto parsed = TopicPattern::parse(pattern.toStdString());
-        QVERIFY2(parsed.has_value(), parsed ? "" : parsed.error().detail.c_str());
+        QVERIFY(parsed);
         for (const QString& name : matching.split(' ', Qt::SkipEmptyParts))
             QVERIFY2(parsed->matches(name.toStdString()), qPrintable(name));
         for (const QString& name : others.split(' ', Qt::SkipEmptyParts))
@@ -93,7 +93,8 @@ private slots:
         };
         for (const char* piece : {"a{2}", "\\pZ", "\\PZ|"})
             QVERIFY2(accepts(piece, 64) && !accepts(piece, 65), piece);
-        QVERIFY(accepts("[ab]", 512) && !accepts("[ab]", 513));
+        QVERIFY(accepts("[ab]", 512));
+        QVERIFY(!accepts("[ab]", 513));
         QVERIFY(accepts("p\\.", 65));
     }
 };

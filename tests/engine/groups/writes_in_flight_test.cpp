@@ -40,7 +40,7 @@ private slots:
         group.settle();
         QCOMPARE(group.error_of(retry), ErrorCode::none);
         group.fail_over();
-        QVERIFY(group.part(group.sync(group.follower)) != group.part(retry));
+        QCOMPARE_NE(group.part(group.sync(group.follower)), group.part(retry));
     }
 
     void deleting_a_group_covers_a_commit_that_is_being_written() {

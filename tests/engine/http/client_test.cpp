@@ -95,8 +95,9 @@ private slots:
              {std::string("file:///etc/passwd"), "gopher://" + server.endpoint.text(), server.endpoint.text(),
               server.url("/hello") + '\0', std::string()})
             QVERIFY2(outcome_of(http::fetch({.url = url})).contains("not a valid http:"), url.c_str());
-        QVERIFY(outcome_of(http::fetch({.url = server.url("/hello"), .headers = {{"A", "b\r\nC: d"}}}))
-                    .contains("line break"));
+        VERIFY_CONTAINS(
+            outcome_of(http::fetch({.url = server.url("/hello"), .headers = {{"A", "b\r\nC: d"}}})),
+            "line break");
     }
     void redirects_are_followed_only_on_request() {
         http::Router router;
@@ -116,7 +117,7 @@ private slots:
         qunsetenv("NO_PROXY");
         const QString direct = outcome_of(http::fetch({.url = server.url("/other")}));
         qunsetenv("http_proxy");
-        QVERIFY(direct.startsWith("404 "));
+        VERIFY_STARTS_WITH(direct, "404 ");
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/other"), .proxy = proxy.url("")})),
                  "200 proxied");
     }
@@ -128,7 +129,7 @@ private slots:
                 .add("GET", "/headers",
                      responding({.headers = http::Headers(100, {"A", std::string(1000, 'a')})})));
         for (const char* path : {"/body", "/headers"})
-            QVERIFY(outcome_of(http::fetch({.url = server.url(path)})).contains("size limit"));
+            VERIFY_CONTAINS(outcome_of(http::fetch({.url = server.url(path)})), "size limit");
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/body"), .discard_body = true})), "200 ");
         QVERIFY(http::fetch({.url = server.url("/hello"), .max_response_bytes = 5}));
         QVERIFY(!http::fetch({.url = server.url("/hello"), .max_response_bytes = 4}));
@@ -138,14 +139,14 @@ private slots:
         const FetchResult result = http::fetch(
             {.url = "http://u:secret@" + server.endpoint.text() + "/secret?secret", .timeout = 50ms});
         QCOMPARE(outcome_of(result).toStdString(), server.endpoint.text() + " did not respond in time");
-        QVERIFY(result.error().code == kafka::ErrorCode::request_timed_out);
+        QCOMPARE(result.error().code, kafka::ErrorCode::request_timed_out);
     }
     void a_certificate_must_be_trusted_and_name_the_host() {
         test_support::TestAuthority authority, other;
         const std::string ca_file = authority.anonymous_client().authorities;
         QCOMPARE(fetch_over_tls(authority.node(), ca_file), "200 secure");
-        QVERIFY(fetch_over_tls(other.node(), ca_file).contains("not trusted"));
-        QVERIFY(fetch_over_tls(authority.node("CN=a", {"a.example"}), ca_file).contains("another host"));
+        VERIFY_CONTAINS(fetch_over_tls(other.node(), ca_file), "not trusted");
+        VERIFY_CONTAINS(fetch_over_tls(authority.node("CN=a", {"a.example"}), ca_file), "another host");
     }
     void a_blocking_fetch_can_be_stopped() {
         Awaited<bool> started, disconnected;
@@ -156,7 +157,7 @@ private slots:
         });
         started.get();
         fetching.request_stop();
-        QVERIFY(outcome.get().contains("cancelled"));
+        VERIFY_CONTAINS(outcome.get(), "cancelled");
     }
     void transfers_run_concurrently_and_a_cancelled_one_never_calls_back() {
         Awaited<bool> started, disconnected;
@@ -191,7 +192,7 @@ private slots:
         };
         const std::string kept = port(true);
         QCOMPARE(port(true), kept);
-        QVERIFY(port(false) != kept);
+        QCOMPARE_NE(port(false), kept);
     }
     void dropping_a_streamed_response_cancels_its_transfer() {
         Awaited<bool> started, disconnected;

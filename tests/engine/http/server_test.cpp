@@ -66,14 +66,14 @@ private slots:
     void a_target_in_absolute_form_is_routed_by_its_path() {
         TestServer server;
         const Socket client(server, "GET http://a.localhost:1/hello HTTP/1.0\r\nHost: a.localhost:1\r\n\r\n");
-        QVERIFY(client.read_until_closed().endsWith("hello"));
+        VERIFY_ENDS_WITH(client.read_until_closed(), "hello");
     }
     void half_closed_and_http_1_0_clients_get_their_response() {
         TestServer server;
         const Socket client(server, get_hello);
         client.shutdown_write_side();
-        QVERIFY(client.read_until_closed().endsWith("hello"));
-        QVERIFY(Socket(server, "GET /hello HTTP/1.0\r\n\r\n").read_until_closed().endsWith("hello"));
+        VERIFY_ENDS_WITH(client.read_until_closed(), "hello");
+        VERIFY_ENDS_WITH(Socket(server, "GET /hello HTTP/1.0\r\n\r\n").read_until_closed(), "hello");
     }
     void hostile_requests_get_one_error_and_are_disconnected_data() {
         QTest::addColumn<QByteArray>("request");
@@ -106,13 +106,13 @@ private slots:
         const QByteArray response = Socket(server, request.toStdString() + get_hello).read_until_closed();
         QCOMPARE(response.left(12), "HTTP/1.1 " + QByteArray::number(status));
         QCOMPARE(response.count("HTTP/1.1 "), 1);
-        QVERIFY(Socket(server, get_hello).read_until("hello").endsWith("hello"));
+        VERIFY_ENDS_WITH(Socket(server, get_hello).read_until("hello"), "hello");
     }
     void a_handler_can_send_its_own_error_for_a_large_body() {
         TestServer server({}, {.handle_too_large = true});
         const Socket client(server, "POST /echo HTTP/1.1\r\nContent-Length: 9000000\r\n\r\n");
         QVERIFY(client.send(std::string(9'000'000, 'a')));
-        QVERIFY(client.read_until_closed().endsWith("Connection: close\r\n\r\nomitted"));
+        VERIFY_ENDS_WITH(client.read_until_closed(), "Connection: close\r\n\r\nomitted");
     }
     void expect_100_continue_is_answered_before_the_body() {
         TestServer server;
@@ -120,7 +120,7 @@ private slots:
                             "POST /echo HTTP/1.1\r\nContent-Length: 4\r\nExpect: 100-Continue\r\n\r\n");
         QCOMPARE(client.read_until("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
         client.send("body");
-        QVERIFY(client.read_until("body").startsWith("HTTP/1.1 200"));
+        VERIFY_STARTS_WITH(client.read_until("body"), "HTTP/1.1 200");
     }
     void a_header_value_cannot_add_a_header_and_204_has_no_body() {
         TestServer server(
@@ -138,7 +138,7 @@ private slots:
         const Socket client(server, "GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond = responder.get();
         server.loop.run([&] { respond(http::Response{.body = "first"}); });
-        QVERIFY(client.read_until("first").endsWith("first"));
+        VERIFY_ENDS_WITH(client.read_until("first"), "first");
         responder = {};
         client.send("GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond_again = responder.get();
@@ -146,7 +146,7 @@ private slots:
             respond(http::Response{.body = "stale."});
             respond_again(http::Response{.body = "second."});
         });
-        QVERIFY(client.read_until("d.").endsWith("\r\n\r\nsecond."));
+        VERIFY_ENDS_WITH(client.read_until("d."), "\r\n\r\nsecond.");
     }
     void idle_clients_slow_clients_and_silent_handlers_time_out() {
         Awaited<http::Responder> responder;
@@ -158,7 +158,7 @@ private slots:
         const Socket client(slow, "GET /");
         int bytes = 0;
         while (bytes < 2000 && !client.readable(10) && client.send("a")) ++bytes;
-        QVERIFY(bytes < 2000);
+        QCOMPARE_LT(bytes, 2000);
     }
     void a_new_connection_evicts_an_idle_one_but_not_a_busy_one() {
         Awaited<http::Responder> responder;
@@ -167,13 +167,13 @@ private slots:
         const http::Responder respond = responder.get();
         const Socket idle(server, "GET /hel"), second(server, get_hello);
         QCOMPARE(idle.read_until_closed(), "");
-        QVERIFY(second.read_until("hello").endsWith("hello"));
+        VERIFY_ENDS_WITH(second.read_until("hello"), "hello");
         responder = {};
         second.send("GET /later HTTP/1.1\r\n\r\n");
         responder.get();
         QCOMPARE(Socket(server, get_hello).read_until_closed(), "");
         server.loop.run([&] { respond(http::Response{.body = "done"}); });
-        QVERIFY(busy.read_until("done").endsWith("done"));
+        VERIFY_ENDS_WITH(busy.read_until("done"), "done");
     }
     void a_disconnected_client_releases_its_connection_slot_data() {
         QTest::addColumn<std::size_t>("junk_bytes");
@@ -210,7 +210,7 @@ private slots:
                             "POST /pipe HTTP/1.1\r\nContent-Length: 6\r\nExpect: 100-continue\r\n\r\n");
         QCOMPARE(client.read_until("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
         client.send("one");
-        QVERIFY(client.read_until("3\r\none\r\n").contains("Transfer-Encoding: chunked"));
+        VERIFY_CONTAINS(client.read_until("3\r\none\r\n"), "Transfer-Encoding: chunked");
         client.send("two");
         QCOMPARE(client.read_until_closed(), "3\r\ntwo\r\n0\r\n\r\n");
     }
@@ -223,7 +223,7 @@ private slots:
         std::size_t sent = 0, received = 0;
         for (pollfd writable{client.fd(), POLLOUT, 0}; sent < 100'000'000 && ::poll(&writable, 1, 200) == 1;)
             sent += client.send_some(block);
-        QVERIFY(sent < 100'000'000);
+        QCOMPARE_LT(sent, 100'000'000);
         client.shutdown_write_side();
         // Everything that was sent arrives, and then an error because the body is incomplete.
         for (auto chunk = next_chunk(server, stream); chunk; chunk = next_chunk(server, stream)) {
@@ -235,9 +235,9 @@ private slots:
     void a_request_stream_has_a_size_limit() {
         Awaited<http::BodyStream> awaited;
         TestServer server(upload_router(awaited), {.max_streamed_body_bytes = 4});
-        QVERIFY(Socket(server, "POST /upload HTTP/1.1\r\nContent-Length: 5\r\n\r\n")
-                    .read_until_closed()
-                    .startsWith("HTTP/1.1 413"));
+        VERIFY_STARTS_WITH(
+            Socket(server, "POST /upload HTTP/1.1\r\nContent-Length: 5\r\n\r\n").read_until_closed(),
+            "HTTP/1.1 413");
         const Socket client(server,
                             "POST /upload HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nabcd\r\n");
         const http::BodyStream stream = awaited.get();
@@ -257,7 +257,7 @@ private slots:
         TestServer server(http::Router().add("GET", "/", endless), {.client_timeout = 200ms});
         const Socket client(server, "GET / HTTP/1.1\r\n\r\n");
         QVERIFY(dropped.get());
-        QVERIFY(chunks < 1000);
+        QCOMPARE_LT(chunks, 1000);
     }
     void a_paused_response_stream_is_dropped_when_the_client_disconnects() {
         Awaited<bool> dropped;
@@ -266,7 +266,7 @@ private slots:
             respond(http::Response{.stream = [on_drop](const http::ChunkCallback&) {}});
         };
         TestServer server(http::Router().add("GET", "/", paused));
-        QVERIFY(Socket(server, "GET / HTTP/1.1\r\n\r\n").read_until("\r\n\r\n").startsWith("HTTP/1.1 200"));
+        VERIFY_STARTS_WITH(Socket(server, "GET / HTTP/1.1\r\n\r\n").read_until("\r\n\r\n"), "HTTP/1.1 200");
         QVERIFY(dropped.get());
     }
     void unread_responses_of_all_servers_share_a_budget_and_the_oldest_is_dropped() {
@@ -279,9 +279,9 @@ private slots:
         std::list<Socket> clients;
         for (const TestServer* server : {&first, &second, &second, &second, &second})
             clients.emplace_back(*server, "GET / HTTP/1.0\r\n\r\n").read_until("\r\n\r\n");
-        QVERIFY(Socket(first, get_hello).read_until("hello").endsWith("hello"));
+        VERIFY_ENDS_WITH(Socket(first, get_hello).read_until("hello"), "hello");
         std::string body(size, ' ');
-        QVERIFY(::recv(clients.front().fd(), body.data(), size, MSG_WAITALL) < std::ssize(body));
+        QCOMPARE_LT(::recv(clients.front().fd(), body.data(), size, MSG_WAITALL), std::ssize(body));
         QCOMPARE(::recv(clients.back().fd(), body.data(), size, MSG_WAITALL), std::ssize(body));
     }
     void only_large_requests_are_refused_while_handlers_hold_their_share_of_the_budget() {
@@ -302,8 +302,8 @@ private slots:
             ++calls == 1 ? callback(std::string("part")) : callback(base::Error());
         };
         TestServer server(http::Router().add("GET", "/", responding({.stream = stream})));
-        QVERIFY(
-            Socket(server, "GET / HTTP/1.1\r\n\r\n").read_until_closed().endsWith("\r\n\r\n4\r\npart\r\n"));
+        VERIFY_ENDS_WITH(Socket(server, "GET / HTTP/1.1\r\n\r\n").read_until_closed(),
+                         "\r\n\r\n4\r\npart\r\n");
     }
 };
 

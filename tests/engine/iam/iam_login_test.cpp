@@ -82,19 +82,21 @@ private slots:
                          {"X-Amz-Credential", "AKIDEXAMPLE/20240102/us-east-1/kafka-cluster/aws4_request"},
                          {"X-Amz-Algorithm", "AWS4-HMAC-SHA256"},
                          {"Action", "kafka-cluster:Connect"}};
-        QVERIFY(iam::compute_signature(request, example_secret) ==
-                "b1dfc5200e49b0dba41d27aa4112cbd08898f9dc9cf2dca63bd7c29f855056b0");
+        QCOMPARE(iam::compute_signature(request, example_secret),
+                 "b1dfc5200e49b0dba41d27aa4112cbd08898f9dc9cf2dca63bd7c29f855056b0");
         request.headers = {{"host", "kafka.us-east-1.amazonaws.com"}};
-        QVERIFY(iam::compute_signature(request, example_secret) ==
-                "722995f9884ce75e84f2ab1c79e9f9973e0c5a56dd66a2218695c664f4688ed7");
+        QCOMPARE(iam::compute_signature(request, example_secret),
+                 "722995f9884ce75e84f2ab1c79e9f9973e0c5a56dd66a2218695c664f4688ed7");
     }
 
     void both_mechanisms_accept_a_valid_signature() {
         const auto java = log_in(iam::msk_iam, java_payload(java_signature), signed_at);
-        QVERIFY(java.login && java.login->principal.name == iam::user_arn("alice"));
-        QVERIFY(base::as_text(java.reply) == R"({"version":"2020_10_22","request-id":"id"})");
+        QVERIFY(java.login);
+        QCOMPARE(java.login->principal.name, iam::user_arn("alice"));
+        QCOMPARE(base::as_text(java.reply), R"({"version":"2020_10_22","request-id":"id"})");
         const auto token = log_in(security::oauthbearer, oauth_payload(token_signature), signed_at + 1000);
-        QVERIFY(token.login && token.reply.empty());
+        QVERIFY(token.login);
+        VERIFY_EMPTY(token.reply);
         QCOMPARE(*token.login->until, signed_at + 900'000);
     }
 
@@ -124,7 +126,7 @@ private slots:
     void aws_timestamp_formats_are_parsed() {
         for (const char* text : {"20240102T030405Z", "2024-01-02T03:04:05.000Z", "2024-01-02T10:04:05+07:00"})
             QVERIFY2(iam::parse_timestamp(text) == signed_at, text);
-        QVERIFY(iam::iso_time(signed_at + 678) == "2024-01-02T03:04:05.678Z");
+        QCOMPARE(iam::iso_time(signed_at + 678), "2024-01-02T03:04:05.678Z");
         for (const char* text : {"", "yesterday", "2024-13-02T03:04:05Z"})
             QVERIFY2(!iam::parse_timestamp(text), text);
     }
@@ -175,7 +177,7 @@ private slots:
         QCOMPARE(iam::parse_query_string("a=x+y&&b"), (iam::Pairs{{"a", "x y"}, {"b", ""}}));
         const iam::SignedRequest request{
             .headers = {{"h", "a  b c"}}, .time = "20240103T000000Z", .scope = {.date = "20240102"}};
-        QVERIFY(iam::canonical_request(request).starts_with("GET\n/\n\nh:a b c\n"));
+        VERIFY_STARTS_WITH(iam::canonical_request(request), "GET\n/\n\nh:a b c\n");
         // A signing key is valid only on its own day.
         QVERIFY(!iam::verify_signature(request, "secret", iam::compute_signature(request, "secret")));
     }

@@ -44,7 +44,8 @@ private slots:
             QVERIFY2(decision.allowed == allowed && decision.denied == denied, bob);
             QCOMPARE(decision.deciding_statement, statement);
         }
-        QVERIFY(!account_with("'policies':{'own':'{}'}") && !account_with("", allow_all));
+        QVERIFY(!account_with("'policies':{'own':'{}'}"));
+        QVERIFY(!account_with("", allow_all));
     }
     void a_resource_policy_binds_the_root_and_does_not_admit_a_deleted_user() {
         const auto open = parse_policy(allow_all + ",'Principal':'*'", iam::Policy::Kind::resource),
@@ -54,8 +55,10 @@ private slots:
     }
     void revoked_keys_are_rejected_even_if_unknown_ones_are_accepted() {
         auto store = account_with("'keys':{'ON':'s'},'inactiveKeys':{'OFF':'s'}").value();
-        QVERIFY(store.find_principal("ON", "", 0) && store.find_principal("ASIA1", "foreign", 0));
-        QVERIFY(!store.find_principal("OFF", "", 0) && !store.find_principal("OLD", "", 0));
+        QVERIFY(store.find_principal("ON", "", 0));
+        QVERIFY(store.find_principal("ASIA1", "foreign", 0));
+        QVERIFY(!store.find_principal("OFF", "", 0));
+        QVERIFY(!store.find_principal("OLD", "", 0));
         QVERIFY(!store.find_principal("ON", "token", 0));
         store.any_credentials = false; // Without a session key, anyone could sign a token.
         QVERIFY(
@@ -80,8 +83,8 @@ private slots:
             QVERIFY2(store.trusts_service({"kafka.amazonaws.com", "sts:AssumeRole", role}) == service_may,
                      trust.c_str());
         }
-        QVERIFY(!IdentityStore().may_assume({.resource = role}) &&
-                !IdentityStore().trusts_service({.resource = role}));
+        QVERIFY(!IdentityStore().may_assume({.resource = role}));
+        QVERIFY(!IdentityStore().trusts_service({.resource = role}));
     }
     void aws_managed_policies_are_valid_and_pass_roles_only_to_their_service() {
         for (const auto& policy : iam::aws_managed_policies())

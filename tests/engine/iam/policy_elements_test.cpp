@@ -110,7 +110,8 @@ private slots:
         QVERIFY(!parse_policy(allow_all + "}],'Statements':[{"));
         std::string longest = policy_text(allow_all);
         longest.resize(20480, ' ');
-        QVERIFY(iam::Policy::parse(longest, {}) && !iam::Policy::parse(longest + ' ', {}));
+        QVERIFY(iam::Policy::parse(longest, {}));
+        QVERIFY(!iam::Policy::parse(longest + ' ', {}));
     }
     void a_principal_names_the_caller_or_delegates_to_the_account() {
         for (const auto& [principal, applies, names_caller] :

@@ -59,10 +59,10 @@ private slots:
                           deny = statement_of("Deny", "*", demo_topics + "secret-?");
         for (const auto& statements : {std::vector{allow, deny}, std::vector{deny, allow}}) {
             const auto access = access_with_policy(policy_of(statements));
-            QVERIFY(authorize_write(access, "orders").allowed &&
-                    authorize_write(access, "secret-12").allowed);
-            QVERIFY(authorize_write(access, "secret-1").denied &&
-                    !authorize_write(access, "secret-1").allowed);
+            QVERIFY(authorize_write(access, "orders").allowed);
+            QVERIFY(authorize_write(access, "secret-12").allowed);
+            QVERIFY(authorize_write(access, "secret-1").denied);
+            QVERIFY(!authorize_write(access, "secret-1").allowed);
         }
     }
 
@@ -91,13 +91,16 @@ private slots:
             access_with_policy(policy_of({statement_of("Allow", "*", "*")})).directory;
         const iam::Credentials credentials = identities.issue_session_credentials(alice_arn, "ASIA1", 1000);
         const auto principal = identities.find_principal("ASIA1", credentials.token, 999);
-        QVERIFY(principal && principal->arn == alice_arn && principal->secret == credentials.secret);
-        QVERIFY(identities.find_principal("ASIA1", credentials.token, 1000).error() ==
-                iam::IdentityStore::AuthError::expired_token);
+        QVERIFY(principal);
+        QCOMPARE(principal->arn, alice_arn);
+        QCOMPARE(principal->secret, credentials.secret);
+        QCOMPARE(identities.find_principal("ASIA1", credentials.token, 1000).error(),
+                 iam::IdentityStore::AuthError::expired_token);
         QVERIFY(!identities.find_principal("ASIA2", credentials.token, 999));
         iam::IdentityStore open = identities;
         open.any_credentials = true;
-        QVERIFY(open.find_principal("AKIA1", "", 999) && !open.find_principal("ASIA1", "", 999));
+        QVERIFY(open.find_principal("AKIA1", "", 999));
+        QVERIFY(!open.find_principal("ASIA1", "", 999));
         QVERIFY(!identities.find_principal(
             "ASIA1", iam::IdentityStore().issue_session_credentials(alice_arn, "ASIA1", 1000).token, 999));
     }

@@ -24,7 +24,7 @@ private slots:
         const api::ConnectorSpec& spec = desired_.connectors->front();
         QCOMPARE(spec.config_env.at("database.password"), "CONNECTOR_SHOP_CDC_DATABASE_PASSWORD");
         QCOMPARE(spec.config.size(), 2U);
-        QVERIFY(api::plan_connectors(current_, desired_, true).empty());
+        VERIFY_EMPTY(api::plan_connectors(current_, desired_, true));
     }
 
     void a_change_needs_the_secrets_and_never_shows_them() {
@@ -50,7 +50,7 @@ private slots:
         current_[1] = current_[0];
         current_[1].ref.name = "shop_cdc";
         const auto specs = api::connector_specs_of(current_);
-        QVERIFY(specs.at(0).config_env != specs.at(1).config_env);
+        QCOMPARE_NE(specs.at(0).config_env, specs.at(1).config_env);
     }
 
     void pruning_spares_the_connectors_of_msk_connect() {

@@ -68,10 +68,10 @@ private slots:
         const auto text = [&](Deployment it) {
             return QString::fromStdString(explain_refusal(message, {}, it));
         };
-        QVERIFY(text(Deployment::local).contains(u"plugin install debezium-mysql"));
-        QVERIFY(text(Deployment::external).contains(u"plugin.path"));
-        QVERIFY(text(Deployment::msk_connect).contains(u"custom plugin"));
-        QVERIFY(!text(Deployment::local).contains(u"available"));
+        VERIFY_CONTAINS(text(Deployment::local), u"plugin install debezium-mysql");
+        VERIFY_CONTAINS(text(Deployment::external), u"plugin.path");
+        VERIFY_CONTAINS(text(Deployment::msk_connect), u"custom plugin");
+        VERIFY_NOT_CONTAINS(text(Deployment::local), u"available");
     }
 
     void secrets_are_recognized_by_key_and_by_value() {

@@ -57,7 +57,7 @@ private slots:
         it.worker().problem = "Out of memory.";
         QCOMPARE(it.now().failure.value().cause, "Out of memory.");
         it.worker().state = api::WorkerStatus::State::running;
-        QVERIFY(it.now().notices.at(0).ends_with("Out of memory."));
+        VERIFY_ENDS_WITH(it.now().notices.at(0), "Out of memory.");
         it.seen.group->workers.clear();
         QCOMPARE(it.now().tasks.at(0).health, Health::worker_down);
     }
@@ -91,7 +91,7 @@ private slots:
         file.report.config["flush.size"] = "100";
         paused.report.instance.state = "PAUSED";
         for (WatchedConnector* it : {&marker, &buffer, &file, &paused}) QVERIFY(!it->after(1000).failure);
-        QVERIFY(marker.now().notices.at(0).starts_with("The topic typo does not exist"));
+        VERIFY_STARTS_WITH(marker.now().notices.at(0), "The topic typo does not exist");
     }
 
     void a_source_stalls_if_it_only_retries_or_cannot_write() {

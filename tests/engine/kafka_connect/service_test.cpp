@@ -61,7 +61,7 @@ private slots:
         session.add_group("", worker);
         const api::ConnectorStatus status = session.list().at(0);
         QCOMPARE(status.health, api::ConnectorHealth::running);
-        QVERIFY(status.config == (api::ConnectProperties{{"connector.class", "C"}, {"pin", "********"}}));
+        QCOMPARE(status.config, (api::ConnectProperties{{"connector.class", "C"}, {"pin", "********"}}));
         QCOMPARE(status.notices.at(0), "Replaced.");
         QCOMPARE(status.topics.at(0), "t");
         QCOMPARE(status.tasks.at(0).records.value(), 5);
@@ -88,9 +88,8 @@ private slots:
         session.send(api::ListConnectors{});
         session.loop.run([&] { session.clock.advance(std::chrono::seconds(4)); });
         QCOMPARE(session.list().size(), 1U);
-        QVERIFY(session.send(api::ControlConnector{{"a"}, api::ControlConnector::Action::remove})
-                    ->get()
-                    .is<api::Done>());
+        VERIFY_HOLDS(session.send(api::ControlConnector{{"a"}, api::ControlConnector::Action::remove})->get(),
+                     api::Done);
         session.loop.run([&] { session.groups = {}; });
         QCOMPARE(validation->get().get<api::Failed>().code, kafka::ErrorCode::operation_not_attempted);
     }
@@ -101,11 +100,11 @@ private slots:
             {{"PUT /connectors/a/pause", {{409, ""}, {202, ""}}}, {"PUT /connectors/a/resume", {{202, ""}}}});
         ConnectorSession session;
         session.add_group("msk", worker, WorkerState::starting);
-        QVERIFY(session.send(api::ControlConnector{{"a", "msk"}, pause})->get().is<api::Failed>());
+        VERIFY_HOLDS(session.send(api::ControlConnector{{"a", "msk"}, pause})->get(), api::Failed);
         session.send(api::ControlConnector{{"a", "msk"}, pause, {}, true});
         const auto resumed = session.send(api::ControlConnector{{"a", "msk"}, resume, {}, true});
         session.loop.run([&] { session.groups.groups[0].workers[0].state = WorkerState::running; });
-        QVERIFY(resumed->get().is<api::Done>());
+        VERIFY_HOLDS(resumed->get(), api::Done);
         QCOMPARE(worker.writes(),
                  "PUT /connectors/a/pause ;PUT /connectors/a/pause ;PUT /connectors/a/resume ;");
     }

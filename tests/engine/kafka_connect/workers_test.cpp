@@ -29,7 +29,7 @@ private slots:
             QCOMPARE(properties[prefix + "security.protocol"], "SASL_SSL");
             QCOMPARE(properties[prefix + "sasl.mechanism"], "AWS_MSK_IAM");
             QCOMPARE(properties[prefix + "ssl.truststore.location"], "/w/truststore.pem");
-            QVERIFY(!properties.contains(prefix + "ssl.keystore.location"));
+            VERIFY_NOT_CONTAINS(properties, prefix + "ssl.keystore.location");
         }
         QCOMPARE(properties["config.storage.topic"], base::connect_config_topic);
     }
@@ -67,7 +67,9 @@ private slots:
             faults[i++].node = api::NodeRef{api::NodeKind::broker, broker};
         }
         const auto zones = worker_zones(*api::preset("ha6"), 12, faults);
-        QVERIFY(zones[0].down && !zones[1].down && zones[2].down);
+        QVERIFY(zones[0].down);
+        QVERIFY(!zones[1].down);
+        QVERIFY(zones[2].down);
     }
 
     void workers_take_the_azs_in_turn_and_avoid_used_ports() {
@@ -82,17 +84,18 @@ private slots:
 
     void an_event_has_its_connector_and_its_causes_but_no_secret() {
         LogEventReader reader({"hunter2"});
-        QVERIFY(
-            reader.read(Lines{"@ERROR\t[a|b|task-0|offsets] \tLogin with hunter2 at mysql://u:opensesame@db"})
-                .empty());
+        VERIFY_EMPTY(reader.read(
+            Lines{"@ERROR\t[a|b|task-0|offsets] \tLogin with hunter2 at mysql://u:opensesame@db"}));
         reader.read(Lines(10'000, "\tat Some.frame(Some.java:1)"));
         const auto events = reader.read(Lines{"Caused by: the root", "@INFO\t\tNext"});
         QCOMPARE(events.size(), 1U);
         QCOMPARE(events[0].connector, "a|b");
         QCOMPARE(events[0].level, "ERROR");
         const std::string& message = events[0].message;
-        QVERIFY(message.size() < 30'000 && message.ends_with("the root"));
-        QVERIFY(!contains(message, "hunter2") && !contains(message, "opensesame"));
+        QCOMPARE_LT(message.size(), 30'000);
+        VERIFY_ENDS_WITH(message, "the root");
+        QVERIFY(!contains(message, "hunter2"));
+        QVERIFY(!contains(message, "opensesame"));
         QCOMPARE(reader.read({}).at(0).message, "Next");
     }
 
@@ -127,7 +130,7 @@ private slots:
         QCOMPARE(log.read({"g", "c", newest[0].sequence, 9}).at(0).message, "3");
         for (std::size_t i = 0; i < WorkerLog::max_groups; ++i)
             log.append(std::to_string(i), log_event("", ""));
-        QVERIFY(log.read({"g", "", 0, 1}).empty());
+        VERIFY_EMPTY(log.read({"g", "", 0, 1}));
     }
 
     void a_worker_reports_that_it_ran_out_of_memory_and_leaves_no_files() {

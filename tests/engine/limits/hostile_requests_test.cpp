@@ -168,7 +168,7 @@ private slots:
         request.group_id = std::string(32'000, 'g');
         request.topics.emplace_back().name = "orders";
         request.topics[0].partitions.resize(30'000);
-        QVERIFY(fixture_->measure(frame_of(request, 8)).responses.empty());
+        VERIFY_EMPTY(fixture_->measure(frame_of(request, 8)).responses);
         request.group_id = "billing";
         QCOMPARE(fixture_->measure(frame_of(request, 8)).responses.size(), std::size_t{1});
     }
@@ -176,7 +176,7 @@ private slots:
     void too_many_elements_close_the_connection() {
         wire::OffsetCommitRequest request;
         request.topics.emplace_back().partitions.resize(wire::client_limits.max_elements);
-        QVERIFY(fixture_->measure(frame_of(request, 8)).responses.empty());
+        VERIFY_EMPTY(fixture_->measure(frame_of(request, 8)).responses);
     }
 
     void a_huge_request_is_not_forwarded() {
@@ -184,7 +184,7 @@ private slots:
         frame.resize(90 << 20);
         base::store_be(frame.data(), static_cast<std::int32_t>(frame.size() - 4));
         const RequestCost cost = fixture_->measure(frame);
-        QVERIFY(cost.responses.empty());
+        VERIFY_EMPTY(cost.responses);
         QCOMPARE(cost.violation(), std::string());
     }
 

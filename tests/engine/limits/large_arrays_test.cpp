@@ -112,7 +112,7 @@ public:
         join.protocols.emplace_back().name = "default";
         join.protocols[0].metadata.resize(500'000);
         wire::JoinGroupResponse joined;
-        QVERIFY(call(1, join, joined, 3).has_value());
+        QVERIFY(call(1, join, joined, 3));
         QVERIFY(succeeds(14, 2,
                          fmt::format(R"({{"groupId":"billing","generationId":{},"memberId":"{}"}})",
                                      joined.generation_id, joined.member_id)));
@@ -235,7 +235,7 @@ private slots:
                     problems += "without rights: " + problem;
             }
         }
-        QVERIFY2(problems.empty(), problems.c_str());
+        VERIFY_EMPTY(problems);
     }
 };
 

@@ -50,7 +50,7 @@ public:
         topic.name = name;
         topic.partitions = partitions;
         topic.replication_factor = 1;
-        QVERIFY(run(client().create_topic(topic)).has_value());
+        QVERIFY(run(client().create_topic(topic)));
         QTRY_COMPARE(leader(name, partitions - 1), 1);
     }
 

@@ -62,8 +62,8 @@ private slots:
         options.data_dir = folder.path().toStdString();
         local::EmbeddedCluster session(*api::preset("ha"), std::move(options));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         ExternalClient external(watch);
         QCOMPARE(external.write("orders"), kafka::ErrorCode::none);
 
@@ -79,8 +79,9 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(external.write("orders"), kafka::ErrorCode::topic_authorization_failed,
                                   20'000);
         const auto own = watch.ask(record("orders", "k", "v"));
-        QVERIFY(is<api::ProduceResponse>(own) && !own.get<api::ProduceResponse>().failure);
-        QVERIFY(is<api::Done>(watch.ask(topic("payments", 1)))); // Forwarded by a broker to the controller.
+        VERIFY_HOLDS(own, api::ProduceResponse);
+        QVERIFY(!own.get<api::ProduceResponse>().failure);
+        VERIFY_HOLDS(watch.ask(topic("payments", 1)), api::Done); // Forwarded by a broker to the controller.
 
         const api::AccessRefused* reported = nullptr;
         QVERIFY(watch.wait_for([&] {
@@ -92,9 +93,10 @@ private slots:
         QCOMPARE(reported->principal, std::string("User:ANONYMOUS"));
         QCOMPARE(reported->api, std::string("Produce"));
         QCOMPARE(reported->operation, std::optional(api::Operation::write));
-        QVERIFY(reported->acl && !reported->acl->allow && reported->acl->resource.name == "orders");
-        QTRY_VERIFY_WITH_TIMEOUT(text_in(folder, "audit.jsonl").find("acl_denies") != std::string::npos,
-                                 20'000);
+        QVERIFY(reported->acl);
+        QVERIFY(!reported->acl->allow);
+        QCOMPARE(reported->acl->resource.name, "orders");
+        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(text_in(folder, "audit.jsonl"), "acl_denies", 20'000);
 
         QVERIFY(external.remove_all());
         QTRY_COMPARE_WITH_TIMEOUT(external.write("orders"), kafka::ErrorCode::none, 20'000);
@@ -104,22 +106,21 @@ private slots:
         QTemporaryDir folder;
         platform::PosixDisk disk;
         const std::string line = local::AuditLog::lines_of({denial_event("User:0")});
-        QVERIFY(line.ends_with("}\n"));
+        VERIFY_ENDS_WITH(line, "}\n");
         QCOMPARE(local::AuditLog::lines_of({api::Event{1, api::TopicDeleted{"orders"}}}), std::string());
         local::AuditLog log(disk, folder.path().toStdString(), {2 * line.size(), 3});
         for (int i = 0; i < 9; ++i) {
             const std::string principal = "User:" + std::to_string(i);
-            QVERIFY(log.append(local::AuditLog::lines_of({denial_event(principal.c_str())})).has_value());
+            QVERIFY(log.append(local::AuditLog::lines_of({denial_event(principal.c_str())})));
         }
         const char* const files[] = {"audit.jsonl", "audit.1.jsonl", "audit.2.jsonl"};
         const std::vector<std::string> newest[] = {{"8"}, {"6", "7"}, {"4", "5"}};
         for (int i = 0; i < 3; ++i) {
             const std::string text = text_in(folder, files[i]);
             QCOMPARE(text.size(), newest[i].size() * line.size());
-            for (const std::string& principal : newest[i])
-                QVERIFY(text.find("User:" + principal) != std::string::npos);
+            for (const std::string& principal : newest[i]) VERIFY_CONTAINS(text, "User:" + principal);
         }
-        QVERIFY(text_in(folder, "audit.3.jsonl").empty());
+        VERIFY_EMPTY(text_in(folder, "audit.3.jsonl"));
     }
 };
 

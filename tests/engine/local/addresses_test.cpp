@@ -69,7 +69,7 @@ private slots:
         const base::TimestampMs now = base::SystemClock().wall_ms();
         for (std::int32_t range = 10; range <= 254; ++range) user.book.mark_released(range, now - range);
 
-        QVERIFY(user.allocate({}).plan.range > 100);
+        QCOMPARE_GT(user.allocate({}).plan.range, 100);
     }
     void the_range_of_a_deleted_folder_is_reused() {
         const AddressAllocationFixture user;
@@ -91,7 +91,7 @@ private slots:
         user.taken = {"127.10.2.1"};
         const Addresses stuck = user.allocate(user.folder("one"), 10);
         QCOMPARE(stuck.plan.range, 10);
-        QVERIFY(stuck.occupied_endpoint == Endpoint("127.10.2.1", 9092));
+        QCOMPARE(stuck.occupied_endpoint, Endpoint("127.10.2.1", 9092));
         const Addresses moved = user.allocate(user.folder("one"), 10, {}, true);
         QCOMPARE(moved.plan.range, 11);
         QVERIFY(!moved.occupied_endpoint);
@@ -122,9 +122,9 @@ private slots:
         grown.azs[0].brokers.insert(grown.azs[0].brokers.begin(), {2});
         const auto again =
             local::find_addresses(AddressRegistry({}), {grown, 1, known, {}, false}, only_localhost);
-        QVERIFY(again->plan.endpoints[1][0] == broker);
-        QVERIFY(again->plan.endpoints[2][0] == controller);
-        QVERIFY(again->plan.endpoints[0][0].port > controller.port);
+        QCOMPARE(again->plan.endpoints[1][0], broker);
+        QCOMPARE(again->plan.endpoints[2][0], controller);
+        QCOMPARE_GT(again->plan.endpoints[0][0].port, controller.port);
     }
     void a_corrupt_address_file_is_replaced() {
         const AddressAllocationFixture user;

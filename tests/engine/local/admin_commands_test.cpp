@@ -59,11 +59,11 @@ private slots:
     void a_cluster_wide_default_applies_unless_a_broker_overrides_it() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         const char* key = "log.segment.bytes";
         QCOMPARE(entry(watch, all_brokers, key).source, api::ConfigSource::default_value);
-        QVERIFY(is<api::Done>(watch.ask(api::AlterConfig{all_brokers, {{key, "2000000"}}})));
-        QVERIFY(is<api::Done>(watch.ask(api::AlterConfig{broker_2, {{key, "3000000"}}})));
+        VERIFY_HOLDS(watch.ask(api::AlterConfig{all_brokers, {{key, "2000000"}}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::AlterConfig{broker_2, {{key, "3000000"}}}), api::Done);
         QTRY_COMPARE(entry(watch, broker_2, key).value, std::optional<std::string>("3000000"));
         const api::ConfigEntry own = entry(watch, broker_2, key);
         QCOMPARE(own.source, api::ConfigSource::dynamic_broker);
@@ -79,28 +79,27 @@ private slots:
     void validate_only_checks_a_change_without_applying_it() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         const auto validate = [&](const char* key, const char* value) {
             return error_of(watch.ask(api::AlterConfig{all_brokers, {{key, value}}, true}));
         };
         QCOMPARE(validate("log.segment.bytes", "2000000"), std::string());
-        QVERIFY(validate("log.segment.bytes", "-5").find("log.segment.bytes") != std::string::npos);
-        QVERIFY(validate("node.id", "7").find("Cannot update these configs dynamically") !=
-                std::string::npos);
+        VERIFY_CONTAINS(validate("log.segment.bytes", "-5"), "log.segment.bytes");
+        VERIFY_CONTAINS(validate("node.id", "7"), "Cannot update these configs dynamically");
         QCOMPARE(entry(watch, all_brokers, "log.segment.bytes").source, api::ConfigSource::default_value);
     }
 
     void a_throttled_client_is_reported_in_its_broker_row() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         const api::ClientQuotaEntity default_client{{"client-id", std::nullopt}};
-        QVERIFY(is<api::Done>(watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", 1}}})));
+        VERIFY_HOLDS(watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", 1}}}), api::Done);
         const auto response = watch.ask(api::DescribeQuotas{});
         const auto& quotas = response.get<api::QuotasResponse>().quotas;
         QCOMPARE(quotas.size(), std::size_t{1});
-        QVERIFY(quotas[0].owner == default_client);
+        QCOMPARE(quotas[0].owner, default_client);
         QCOMPARE(quotas[0].limits.at("producer_byte_rate"), 1.0);
         api::ProduceRecord record = cluster_test::record("orders", "key", "more than one byte a second");
         record.repeat = 5;
@@ -111,21 +110,22 @@ private slots:
             });
         };
         QVERIFY(watch.wait_for(is_throttled));
-        QVERIFY(error_of(watch.ask(api::AlterQuota{{{"ip", "127.0.0.1"}}, {{"producer_byte_rate", 5}}})) !=
-                "");
-        QVERIFY(is<api::Done>(
-            watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", std::optional<double>()}}})));
-        QVERIFY(watch.ask(api::DescribeQuotas{}).get<api::QuotasResponse>().quotas.empty());
+        QCOMPARE_NE(error_of(watch.ask(api::AlterQuota{{{"ip", "127.0.0.1"}}, {{"producer_byte_rate", 5}}})),
+                    "");
+        VERIFY_HOLDS(
+            watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", std::optional<double>()}}}),
+            api::Done);
+        VERIFY_EMPTY(watch.ask(api::DescribeQuotas{}).get<api::QuotasResponse>().quotas);
     }
 
     void an_open_transaction_holds_back_the_last_stable_offset_until_aborted() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
-        QVERIFY(transactions(watch).empty());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_EMPTY(transactions(watch));
         const auto left = support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders");
-        QVERIFY2(left.has_value(), left ? "" : left.error().detail.c_str());
+        QVERIFY(left);
         const auto stable = [&] { return watch.partitions[{"orders", 0}].last_stable_offset; };
         QVERIFY(watch.wait_for([&] { return watch.partitions[{"orders", 0}].high_watermark == 1; }));
         QCOMPARE(stable(), std::optional<std::int64_t>(0));
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(open[0].started_ms);
         QCOMPARE(open[0].places.size(), std::size_t{1});
         QCOMPARE(open[0].places[0].first_offset, std::optional<std::int64_t>(0));
-        QVERIFY(is<api::Done>(watch.ask(api::AbortTransaction{"copy"})));
+        VERIFY_HOLDS(watch.ask(api::AbortTransaction{"copy"}), api::Done);
         QVERIFY(watch.wait_for([&] { return stable() == 2; })); // The record and its abort marker.
         QVERIFY(!transactions(watch).at(0).started_ms);
     }
@@ -144,11 +144,11 @@ private slots:
     void a_hanging_transaction_is_detected_and_can_be_aborted() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         QVERIFY(support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders"));
         // The coordinator loses its state.
-        QVERIFY(is<api::Done>(watch.ask(api::DeleteTopic{"__transaction_state"})));
+        VERIFY_HOLDS(watch.ask(api::DeleteTopic{"__transaction_state"}), api::Done);
         const auto found = [&] {
             const auto all = transactions(watch);
             return all.size() == 1 && all[0].id.empty();
@@ -157,20 +157,21 @@ private slots:
         const api::Transaction hanging = transactions(watch).at(0);
         client::WaitingClient client(support::options_for(watch.cluster.bootstrap));
         const auto held = client.wait(client::unstable_partitions(*client));
-        QVERIFY(held && *held == (client::TopicPartitions{{"orders", 0}}));
+        QVERIFY(held);
+        QCOMPARE(*held, (client::TopicPartitions{{"orders", 0}}));
         const api::TransactionPartition& place = hanging.places.at(0);
         QCOMPARE(place.topic, std::string("orders"));
-        QVERIFY(is<api::Done>(
-            watch.ask(api::AbortHangingTransaction{place.topic, place.partition, hanging.producer_id,
-                                                   hanging.producer_epoch, place.coordinator_epoch})));
+        VERIFY_HOLDS(watch.ask(api::AbortHangingTransaction{place.topic, place.partition, hanging.producer_id,
+                                                            hanging.producer_epoch, place.coordinator_epoch}),
+                     api::Done);
         QVERIFY(watch.wait_for([&] { return watch.partitions[{"orders", 0}].last_stable_offset == 2; }));
-        QVERIFY(transactions(watch).empty());
+        VERIFY_EMPTY(transactions(watch));
     }
 
     void a_transaction_that_starts_or_ends_between_two_polls_is_not_hanging() {
         const std::vector<client::OpenProducer> before{open_producer(1, 10), open_producer(2, 20)};
         const std::vector<client::OpenProducer> after{open_producer(2, 30), open_producer(3, 40)};
-        QVERIFY(admin::merge_transactions({}, before, after).transactions.empty());
+        VERIFY_EMPTY(admin::merge_transactions({}, before, after).transactions);
         const auto unchanged = admin::merge_transactions({}, before, before).transactions;
         QCOMPARE(unchanged.size(), std::size_t{2});
         client::TransactionRow known;

@@ -66,7 +66,7 @@ private slots:
         std::jthread use = it.use();
         it.backdate_last_use();
         std::ofstream(it.code / "plugin") << "updated";
-        QTRY_VERIFY_WITH_TIMEOUT(last_write_time(it.approval_file()) > it.long_ago, 30'000);
+        QTRY_COMPARE_GT_WITH_TIMEOUT(last_write_time(it.approval_file()), it.long_ago, 30'000);
         use = {};
         QVERIFY(it.may_run());
     }

@@ -83,17 +83,17 @@ private slots:
         LockedFolder fixture;
         QVERIFY(fixture.at_rest.open());
         const auto before = platform::read_private_file(fixture.at_rest.file());
-        QVERIFY(open_error(AtRest(fixture.data, {}, fixture.clock).open())
-                    .contains("is encrypted: specify its master key file"));
-        QVERIFY(open_error(AtRest(fixture.data, fixture.data / "gone", fixture.clock).open())
-                    .contains("is missing"));
+        VERIFY_CONTAINS(open_error(AtRest(fixture.data, {}, fixture.clock).open()),
+                        "is encrypted: specify its master key file");
+        VERIFY_CONTAINS(open_error(AtRest(fixture.data, fixture.data / "gone", fixture.clock).open()),
+                        "is missing");
         QVERIFY(!fs::exists(fixture.data / "gone"));
         QVERIFY(platform::write_private_file(fixture.master, crypto::SecretKey::random().text()));
-        QVERIFY(open_error(fixture.at_rest.open()).contains("does not match the keyring"));
+        VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "does not match the keyring");
         QVERIFY(platform::write_private_file(fixture.master, "password\n"));
-        QVERIFY(open_error(fixture.at_rest.open()).contains("64 hexadecimal digits"));
+        VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "64 hexadecimal digits");
         fs::permissions(fixture.master, fs::perms::others_read, fs::perm_options::add);
-        QVERIFY(open_error(fixture.at_rest.open()).contains("Others may read"));
+        VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "Others may read");
         QCOMPARE(*platform::read_private_file(fixture.at_rest.file()), *before);
     }
 
@@ -153,7 +153,7 @@ private slots:
         const auto ring = fixture.at_rest.open_and_encrypt();
         QVERIFY(ring);
         QCOMPARE(ring->enforced(), enforced);
-        QVERIFY(*platform::read_file(plain, damaged) == stored);
+        QCOMPARE(*platform::read_file(plain, damaged), stored);
         QVERIFY(!fs::exists(damaged.string() + ".rewritten"));
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*ring), fixture.data);
@@ -168,7 +168,7 @@ private slots:
         write_unnamed_file(log, *fixture.at_rest.open(), "kept");
         fs::create_directories(log.string() + ".rewritten"); // The copy cannot be created.
         const QString message = open_error(fixture.at_rest.open_and_encrypt());
-        QVERIFY(message.contains(QString("needs %1 bytes of free disk space").arg(fs::file_size(log))));
+        VERIFY_CONTAINS(message, QString("needs %1 bytes of free disk space").arg(fs::file_size(log)));
         QVERIFY(!fixture.at_rest.open()->enforced());
     }
 
@@ -235,8 +235,8 @@ private slots:
         QCOMPARE(*decrypt_cluster(fixture.data, fixture.at_rest), 1U);
         const auto bytes = platform::read_file(plain, log);
         QVERIFY(bytes);
-        QVERIFY(base::as_text(*bytes) == text);
-        QVERIFY(fs::last_write_time(log) - modified < std::chrono::seconds(1));
+        QCOMPARE(base::as_text(*bytes), text);
+        QCOMPARE_LT(fs::last_write_time(log) - modified, std::chrono::seconds(1));
         QVERIFY(!fixture.at_rest.is_encrypted());
         QCOMPARE(*decrypt_cluster(fixture.data, fixture.at_rest), 0U);
     }

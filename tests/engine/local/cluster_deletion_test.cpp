@@ -27,11 +27,12 @@ private slots:
             local::EmbeddedCluster cluster(*api::preset("dev"),
                                            {.data_dir = data, .master_key = root / "master.key"});
             cluster_test::Watcher watch(cluster);
-            QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QVERIFY(approvals.set(approval, true));
             QVERIFY(!local::delete_cluster_files(document, data, approvals));
-            QVERIFY(exists(document) && exists(data / "broker-1/meta.properties") &&
-                    approvals.contains(approval));
+            QVERIFY(exists(document));
+            QVERIFY(exists(data / "broker-1/meta.properties"));
+            VERIFY_CONTAINS(approvals, approval);
         }
         create_directories(root / "outside");
         create_directories(data / "kafka/bin");
@@ -43,13 +44,16 @@ private slots:
 
         QVERIFY(!local::delete_cluster_files({}, root / "link/", approvals));
         QVERIFY(!local::delete_cluster_files(root / "notes.txt", data, approvals));
-        QVERIFY(exists(data / "nodes.json") && exists(root / "notes.txt"));
+        QVERIFY(exists(data / "nodes.json"));
+        QVERIFY(exists(root / "notes.txt"));
 
         const auto kept = local::delete_cluster_files(document, data, approvals);
         QVERIFY(kept);
         QCOMPARE(*kept, (Names{"broker-notes", "kafka"}));
-        QVERIFY(exists(root / "outside/precious") && exists(root / "master.key"));
-        QVERIFY(!exists(document) && !approvals.contains(approval));
+        QVERIFY(exists(root / "outside/precious"));
+        QVERIFY(exists(root / "master.key"));
+        QVERIFY(!exists(document));
+        VERIFY_NOT_CONTAINS(approvals, approval);
         QVERIFY(local::delete_cluster_files(document, data, approvals)); // It can be repeated.
     }
     void leaves_a_folder_that_holds_no_cluster_untouched() {
@@ -60,7 +64,8 @@ private slots:
         const auto kept = local::delete_cluster_files({}, root, local::ApprovalStore(Path()));
         QVERIFY(kept);
         QCOMPARE(*kept, (Names{"nodes.json", "security"}));
-        QVERIFY(exists(root / "security") && !exists(root / ".lock"));
+        QVERIFY(exists(root / "security"));
+        QVERIFY(!exists(root / ".lock"));
     }
     void keeps_the_users_files_in_security_and_folders_with_similar_names() {
         const QTemporaryDir home;

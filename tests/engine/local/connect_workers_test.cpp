@@ -35,31 +35,31 @@ private slots:
         options.data_dir = dir_.path().toStdString() + "/data";
         local::EmbeddedCluster session(*api::preset("single"), options);
         Watcher watch(session);
-        QVERIFY(watch.ask(api::EnableConnect{11}).is<api::Failed>());
-        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Done>());
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
-        QVERIFY(problem_of(watch, "").contains(u"not installed"));
+        VERIFY_HOLDS(watch.ask(api::EnableConnect{11}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::EnableConnect{1}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_CONTAINS(problem_of(watch, ""), u"not installed");
         QCOMPARE(watch.cluster.features.get<api::ConnectRow>().state, api::ConnectRow::State::not_installed);
 
         api::PutWorkerGroup put;
         put.spec.name = "orders";
         put.spec.listener = api::WorkerGroupSpec::Listener::iam;
-        QVERIFY(watch.ask(put).is<api::Done>());
-        QVERIFY(problem_of(watch, "orders").contains(u"SASL_IAM listener"));
-        QVERIFY(watch.ask(api::DeleteWorkerGroup{"orders"}).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(put), api::Done);
+        VERIFY_CONTAINS(problem_of(watch, "orders"), u"SASL_IAM listener");
+        VERIFY_HOLDS(watch.ask(api::DeleteWorkerGroup{"orders"}), api::Done);
         QCOMPARE(problem_of(watch, "orders"), u"no group");
-        QVERIFY(watch.ask(put).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(put), api::Done);
 
         api::CreateTopic topic;
         topic.name = base::connect_config_topic;
-        QVERIFY(watch.ask(topic).is<api::Done>());
-        QVERIFY(watch.ask(api::StopCluster{}).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(topic), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         local::ApprovalStore().revoke_all(options.data_dir);
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(problem_of(watch, "orders"), u"no group");
-        QVERIFY(problem_of(watch, "").contains(u"not approved"));
-        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Done>());
-        QVERIFY(problem_of(watch, "").contains(u"not installed"));
+        VERIFY_CONTAINS(problem_of(watch, ""), u"not approved");
+        VERIFY_HOLDS(watch.ask(api::EnableConnect{1}), api::Done);
+        VERIFY_CONTAINS(problem_of(watch, ""), u"not installed");
     }
 
     void connectors_that_change_while_the_cluster_is_stopped_lose_their_approval() {
@@ -70,14 +70,14 @@ private slots:
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
         const char* topic = base::connect_config_topic;
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
-        QVERIFY(watch.ask(cluster_test::topic(topic, 1)).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(cluster_test::topic(topic, 1)), api::Done);
         QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());
         const auto log = options.data_dir / "broker-1/__riparium_connect_configs-0/00000000000000000000.log";
         for (const bool changed : {false, true}) {
-            QVERIFY(watch.ask(api::StopCluster{}).is<api::Done>());
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
             if (changed) resize_file(log, file_size(log) + 1);
-            QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QCOMPARE(problem_of(watch, "").contains(u"not approved"), changed);
         }
     }
@@ -92,10 +92,10 @@ private slots:
         layout.connect_workers = 1;
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
-        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Failed>());
+        VERIFY_HOLDS(watch.ask(api::EnableConnect{1}), api::Failed);
         fs::remove(options.data_dir / "link");
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
-        QVERIFY(problem_of(watch, "").contains(u"not approved"));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_CONTAINS(problem_of(watch, ""), u"not approved");
     }
 
     void workers_do_not_run_while_containers_need_no_credentials() {

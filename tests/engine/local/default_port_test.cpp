@@ -68,29 +68,38 @@ private slots:
 
     void the_first_cluster_keeps_the_port_until_another_is_chosen() {
         Cluster first("single", options("first")), second("single", options("second"));
-        QVERIFY(first.start() && first.port().listening);
+        QVERIFY(first.start());
+        QVERIFY(first.port().listening);
         QCOMPARE(cluster_id_at_localhost(), first.watch.cluster.cluster_id);
 
-        QVERIFY(first.watch.ask(api::StopCluster{}).is<api::Done>());
-        QVERIFY(first.port().chosen && !first.port().listening);
-        QVERIFY(second.start() && !second.port().chosen && is_port_free());
+        VERIFY_HOLDS(first.watch.ask(api::StopCluster{}), api::Done);
+        QVERIFY(first.port().chosen);
+        QVERIFY(!first.port().listening);
+        QVERIFY(second.start());
+        QVERIFY(!second.port().chosen);
+        QVERIFY(is_port_free());
 
-        QVERIFY(first.start() && first.port().listening);
-        QVERIFY(second.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
+        QVERIFY(first.start());
+        QVERIFY(first.port().listening);
+        VERIFY_HOLDS(second.watch.ask(api::SetDefaultPort{true}), api::Done);
         QCOMPARE(cluster_id_at_localhost(), second.watch.cluster.cluster_id);
         QVERIFY(first.watch.wait_for([&] { return !first.port().chosen; }));
 
-        QVERIFY(second.watch.ask(api::SetDefaultPort{false}).is<api::Done>());
+        VERIFY_HOLDS(second.watch.ask(api::SetDefaultPort{false}), api::Done);
         Cluster third("single", options("third"));
-        QVERIFY(third.start() && !third.port().chosen && is_port_free());
+        QVERIFY(third.start());
+        QVERIFY(!third.port().chosen);
+        QVERIFY(is_port_free());
     }
 
     void a_cluster_that_is_chosen_while_stopped_gets_the_port_at_its_start() {
         Cluster cluster("single", options("first"));
-        QVERIFY(cluster.start() && cluster.watch.ask(api::StopCluster{}).is<api::Done>());
+        QVERIFY(cluster.start());
+        VERIFY_HOLDS(cluster.watch.ask(api::StopCluster{}), api::Done);
         net::Loop loop("previous");
         auto previous = net::PortForwarder::open(loop, local::default_kafka_port, {});
-        QVERIFY(previous && cluster.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
+        QVERIFY(previous);
+        VERIFY_HOLDS(cluster.watch.ask(api::SetDefaultPort{true}), api::Done);
         QVERIFY(cluster.start());
         previous->reset();
         QVERIFY(cluster.watch.wait_for([&] { return cluster.port().listening; }));
@@ -100,14 +109,14 @@ private slots:
         Cluster cluster("ha", options("ha"));
         QVERIFY(cluster.start());
         for (const std::int32_t broker : {1, 2})
-            QVERIFY(cluster.watch.ask(api::KillNode{{api::NodeKind::broker, broker}}).is<api::Done>());
+            VERIFY_HOLDS(cluster.watch.ask(api::KillNode{{api::NodeKind::broker, broker}}), api::Done);
         QCOMPARE(cluster_id_at_localhost(), cluster.watch.cluster.cluster_id);
     }
 
     void a_test_cluster_never_takes_the_port() {
         Cluster cluster("single", options("run", local::DefaultPortPolicy::never));
         QVERIFY(cluster.start());
-        QVERIFY(cluster.watch.ask(api::SetDefaultPort{true}).is<api::Failed>());
+        VERIFY_HOLDS(cluster.watch.ask(api::SetDefaultPort{true}), api::Failed);
         QVERIFY(is_port_free());
     }
 
@@ -115,13 +124,16 @@ private slots:
         net::Loop loop("other");
         auto other = net::PortForwarder::open(loop, local::default_kafka_port, {});
         Cluster cluster("single", options("first"));
-        QVERIFY(other && cluster.start());
-        QVERIFY(cluster.port().chosen && !cluster.port().listening);
-        QVERIFY(cluster.port().problem.find("in use") != std::string::npos);
+        QVERIFY(other);
+        QVERIFY(cluster.start());
+        QVERIFY(cluster.port().chosen);
+        QVERIFY(!cluster.port().listening);
+        VERIFY_CONTAINS(cluster.port().problem, "in use");
 
         other->reset();
-        QVERIFY(cluster.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
-        QVERIFY(cluster.port().listening && cluster.port().problem.empty());
+        VERIFY_HOLDS(cluster.watch.ask(api::SetDefaultPort{true}), api::Done);
+        QVERIFY(cluster.port().listening);
+        VERIFY_EMPTY(cluster.port().problem);
     }
 };
 

@@ -34,14 +34,14 @@ private slots:
             layout.plaintext_port = 19092;
             layout.address_range = 33;
             const auto again = local::parse_document(local::print_document(layout));
-            QVERIFY2(again.has_value(), again ? "" : again.error().detail.c_str());
+            QVERIFY(again);
             QCOMPARE(local::print_document(*again), local::print_document(layout));
-            QVERIFY(*again == layout);
+            QCOMPARE(*again, layout);
         }
     }
     void listeners_and_broker_config_may_be_left_out() {
         const auto layout = local::parse_document(valid_document_json);
-        QVERIFY(layout.has_value());
+        QVERIFY(layout);
         QCOMPARE(layout->plaintext_port, std::uint16_t{9092});
         QCOMPARE(layout->azs[1].brokers[0].storage_bytes, 20LL << 30);
         QCOMPARE(layout->address_range, 0);
@@ -89,18 +89,18 @@ private slots:
         QFETCH(QString, path);
         const auto layout = local::parse_document(text.toStdString());
         QVERIFY(!layout.has_value());
-        QVERIFY2(layout.error().detail.starts_with(path.toStdString()), layout.error().detail.c_str());
+        VERIFY_STARTS_WITH(layout.error().detail, path.toStdString());
     }
     void a_saved_document_loads_and_an_invalid_one_is_not_modified() {
         QTemporaryDir dir;
         const std::filesystem::path path = dir.filePath(QStringLiteral("lab.riparium")).toStdString();
         const auto layout = *local::parse_document(valid_document_json);
-        QVERIFY(local::save_document(path, layout).has_value());
+        QVERIFY(local::save_document(path, layout));
         QCOMPARE(local::load_document(path)->name, layout.name);
         std::ofstream(path) << "{\"version\": 7}";
         const auto bad = local::load_document(path);
         QVERIFY(!bad.has_value());
-        QVERIFY(bad.error().detail.starts_with(path.string()));
+        VERIFY_STARTS_WITH(bad.error().detail, path.string());
         QCOMPARE(content_of(path), std::string("{\"version\": 7}"));
         QVERIFY(!local::load_document(path.parent_path() / "missing.riparium").has_value());
     }

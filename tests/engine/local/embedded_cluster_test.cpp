@@ -39,32 +39,32 @@ private slots:
         {
             local::EmbeddedCluster session(layout, {data_dir("kept"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QCOMPARE(watch.cluster.state, api::ClusterState::running);
             cluster_id = watch.cluster.cluster_id;
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
+            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
             for (int i = 0; i < 20; ++i) {
                 const auto produced = watch.ask(record("orders", ("k" + std::to_string(i)).c_str(), "v"));
-                QVERIFY(is<api::ProduceResponse>(produced));
+                VERIFY_HOLDS(produced, api::ProduceResponse);
                 QVERIFY(!produced.get<api::ProduceResponse>().failure);
             }
             QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 20; }));
             last_record_ms = watch.topics["orders"].last_record_ms;
-            QVERIFY(last_record_ms.has_value());
-            QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+            QVERIFY(last_record_ms);
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
             QCOMPARE(watch.cluster.state, api::ClusterState::stopped);
-            QVERIFY(watch.topics.empty());
+            VERIFY_EMPTY(watch.topics);
         }
         local::EmbeddedCluster session(layout, {data_dir("kept"), 2});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(watch.cluster.cluster_id, cluster_id);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 20; }));
         QCOMPARE(watch.topics["orders"].last_record_ms, last_record_ms);
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
-        QVERIFY(is<api::RecordsResponse>(watch.ask(scan)));
+        VERIFY_HOLDS(watch.ask(scan), api::RecordsResponse);
         QCOMPARE(watch.records.size(), std::size_t{20});
     }
     void records_lost_to_power_loss_are_reported_across_restarts_until_dismissed() {
@@ -78,8 +78,8 @@ private slots:
         {
             local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
             // Power loss right after a sync loses nothing, so try several times.
             for (int cuts = 0; cuts < 20 && reported.empty(); ++cuts) {
                 const std::int64_t before = watch.topics["orders"].records;
@@ -88,9 +88,9 @@ private slots:
                 endless.repeat = 10'000'000;
                 session.submit(endless);
                 QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records > before + 500; }));
-                QVERIFY(is<api::Done>(watch.ask(api::LosePower{})));
-                QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-                QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+                VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
+                VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+                VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
                 QVERIFY(watch.wait_for([&] { return all_in_sync(watch, 6); }));
                 reported = lost(watch);
             }
@@ -99,18 +99,20 @@ private slots:
         {
             local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QVERIFY(watch.wait_for([&] { return all_in_sync(watch, 6); }));
             const auto still = lost(watch);
-            for (const auto& [key, records] : reported)
-                QVERIFY(still.contains(key) && still.at(key) >= records);
-            QVERIFY(is<api::Done>(watch.ask(api::DismissLosses{})));
+            for (const auto& [key, records] : reported) {
+                VERIFY_CONTAINS(still, key);
+                QCOMPARE_GE(still.at(key), records);
+            }
+            VERIFY_HOLDS(watch.ask(api::DismissLosses{}), api::Done);
         }
         local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] { return all_in_sync(watch, 6); }));
-        QVERIFY(lost(watch).empty());
+        VERIFY_EMPTY(lost(watch));
     }
     void added_and_removed_brokers_persist_across_a_restart() {
         std::map<std::int32_t, std::string> addresses;
@@ -122,10 +124,10 @@ private slots:
         {
             local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
-            QVERIFY(is<api::Done>(watch.ask(api::AddBroker{"a", 20LL << 30})));
-            QVERIFY(is<api::Done>(watch.ask(api::RemoveBroker{1})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(api::AddBroker{"a", 20LL << 30}), api::Done);
+            VERIFY_HOLDS(watch.ask(api::RemoveBroker{1}), api::Done);
             QVERIFY(watch.wait_for([&] { return !watch.brokers.contains(1); }));
             addresses = broker_addresses(watch);
             QCOMPARE(watch.cluster.layout.azs[0].brokers.size(), std::size_t{3});
@@ -133,12 +135,12 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
         Watcher watch(session);
         QVERIFY(watch.wait_for([&] { return !watch.brokers.empty(); }));
-        QVERIFY(broker_addresses(watch) == addresses); // Reported before the cluster starts.
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        QCOMPARE(broker_addresses(watch), addresses); // Reported before the cluster starts.
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.partitions.size() == 6; }));
-        QVERIFY(broker_addresses(watch) == addresses);
+        QCOMPARE(broker_addresses(watch), addresses);
         QCOMPARE(watch.brokers[4].disk_size, 20LL << 30);
-        QVERIFY(watch.cluster.findings.empty());
+        VERIFY_EMPTY(watch.cluster.findings);
         QVERIFY(watch.wait_for([&] {
             return std::ranges::all_of(watch.partitions, [](const auto& it) { return it.second.leader > 1; });
         }));
@@ -148,19 +150,19 @@ private slots:
         {
             local::EmbeddedCluster session(layout, {data_dir("older"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(api::AddBroker{"a"})));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 8))));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 8)), api::Done);
         }
         // Older versions did not list such brokers in nodes.json.
         std::filesystem::remove(data_dir("older") / "nodes.json");
         local::EmbeddedCluster session(layout, {data_dir("older"), 1});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(watch.cluster.findings.size(), std::size_t{1});
         QCOMPARE(watch.cluster.findings[0].kind, api::FindingKind::broker_found);
         QCOMPARE(watch.cluster.findings[0].broker, 4);
-        QVERIFY(watch.cluster.findings[0].replicas > 0);
+        QCOMPARE_GT(watch.cluster.findings[0].replicas, 0);
         QVERIFY(watch.wait_for([&] {
             return watch.partitions.size() == 8 &&
                    std::ranges::all_of(watch.partitions,
@@ -173,13 +175,13 @@ private slots:
         {
             local::EmbeddedCluster session(layout, {data_dir("home"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
-            QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
         local::EmbeddedCluster session(layout, {data_dir("home"), 1});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] {
             return watch.partitions.size() == 6 &&
                    std::ranges::all_of(watch.partitions, [](const auto& entry) {
@@ -192,7 +194,7 @@ private slots:
         {
             local::EmbeddedCluster session(*api::preset("single"), {});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             folder = watch.cluster.data_dir;
             QVERIFY(std::filesystem::exists(folder / "broker-1"));
         }
@@ -201,36 +203,36 @@ private slots:
     void a_second_cluster_on_the_same_folder_fails_without_affecting_the_first() {
         local::EmbeddedCluster first(*api::preset("single"), {data_dir("shared"), 1});
         Watcher watch(first);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         local::EmbeddedCluster second(*api::preset("single"), {data_dir("shared"), 1});
         Watcher other(second);
-        QVERIFY(is<api::Failed>(other.ask(api::StartCluster{})));
+        VERIFY_HOLDS(other.ask(api::StartCluster{}), api::Failed);
         QCOMPARE(other.cluster.state, api::ClusterState::failed);
-        QVERIFY2(other.cluster.failure.find("shared") != std::string::npos, other.cluster.failure.c_str());
-        QVERIFY(is<api::Done>(watch.ask(topic("still-here", 1))));
+        VERIFY_CONTAINS(other.cluster.failure, "shared");
+        VERIFY_HOLDS(watch.ask(topic("still-here", 1)), api::Done);
     }
     void concurrent_clusters_get_different_address_ranges() {
         local::EmbeddedCluster first(*api::preset("single"), {});
         local::EmbeddedCluster second(*api::preset("single"), {});
         Watcher watch(first);
         Watcher other(second);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(other.ask(api::StartCluster{})));
-        QVERIFY(watch.cluster.bootstrap != other.cluster.bootstrap);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(other.ask(api::StartCluster{}), api::Done);
+        QCOMPARE_NE(watch.cluster.bootstrap, other.cluster.bootstrap);
     }
     void addresses_of_killed_nodes_stay_reserved() {
         local::EmbeddedCluster first(*api::preset("single"), {});
         Watcher watch(first);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         const std::string bootstrap = watch.cluster.bootstrap;
         for (const auto& [id, broker] : watch.brokers)
-            QVERIFY(is<api::Done>(watch.ask(api::KillNode{{api::NodeKind::broker, broker.id}})));
+            VERIFY_HOLDS(watch.ask(api::KillNode{{api::NodeKind::broker, broker.id}}), api::Done);
         for (const auto& [id, controller] : watch.controllers)
-            QVERIFY(is<api::Done>(watch.ask(api::KillNode{{api::NodeKind::controller, controller.id}})));
+            VERIFY_HOLDS(watch.ask(api::KillNode{{api::NodeKind::controller, controller.id}}), api::Done);
         local::EmbeddedCluster second(*api::preset("single"), {});
         Watcher other(second);
-        QVERIFY(is<api::Done>(other.ask(api::StartCluster{})));
-        QVERIFY(other.cluster.bootstrap != bootstrap);
+        VERIFY_HOLDS(other.ask(api::StartCluster{}), api::Done);
+        QCOMPARE_NE(other.cluster.bootstrap, bootstrap);
     }
     void a_cluster_does_not_start_if_most_controller_folders_are_missing() {
         const auto layout = *api::preset("ha");
@@ -238,36 +240,34 @@ private slots:
         {
             local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(start(watch)));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
-            QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+            VERIFY_HOLDS(start(watch), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
         std::filesystem::remove_all(data_dir("lost") / "controller-102");
         { // The third controller catches up from the other two.
             local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
             Watcher watch(session);
-            QVERIFY(is<api::Done>(start(watch)));
+            VERIFY_HOLDS(start(watch), api::Done);
             QVERIFY(watch.wait_for([&] { return watch.topics.contains("orders"); }));
             QCOMPARE(watch.controllers.size(), std::size_t{3});
-            QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
         std::filesystem::remove_all(data_dir("lost") / "controller-101");
         std::filesystem::remove_all(data_dir("lost") / "controller-103");
         local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
         Watcher watch(session);
         const auto refused = start(watch);
-        QVERIFY(is<api::Failed>(refused));
-        QVERIFY2(refused.get<api::Failed>().detail.find("controller-101, controller-103 are missing") !=
-                     std::string::npos,
-                 refused.get<api::Failed>().detail.c_str());
+        VERIFY_HOLDS(refused, api::Failed);
+        VERIFY_CONTAINS(refused.get<api::Failed>().detail, "controller-101, controller-103 are missing");
         QVERIFY(!std::filesystem::exists(data_dir("lost") / "controller-101"));
     }
     void clients_are_listed_per_broker_and_followers_are_excluded() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
-        QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", "k", "v"))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
         const auto leader = [&]() -> const api::BrokerRow& {
             return watch.brokers[watch.partitions[{"orders", 0}].leader];
         };
@@ -277,21 +277,21 @@ private slots:
             for (const api::ClientTraffic& client : broker.clients) {
                 QCOMPARE(client.client_id, std::string("riparium"));
                 QCOMPARE(client.software, std::string("riparium"));
-                QVERIFY(client.connections >= 1);
+                QCOMPARE_GE(client.connections, 1);
             }
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-        QVERIFY(leader().clients.empty());
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+        VERIFY_EMPTY(leader().clients);
     }
     void a_replication_factor_above_the_broker_count_is_rejected_with_a_message() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         api::CreateTopic command = topic("seven", 1);
         command.replication_factor = 7;
         const auto response = watch.ask(command);
-        QVERIFY(is<api::Failed>(response));
+        VERIFY_HOLDS(response, api::Failed);
         QCOMPARE(response.get<api::Failed>().code, kafka::ErrorCode::invalid_replication_factor);
-        QVERIFY(response.get<api::Failed>().detail.size() > 20);
+        QCOMPARE_GT(response.get<api::Failed>().detail.size(), 20);
     }
     void two_stops_during_a_start_tear_down_once() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
@@ -304,7 +304,8 @@ private slots:
         const bool stops_overlap = !watch.finished.contains(first);
         for (const api::RequestId request_id : {start, first, second})
             QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
-        QVERIFY(is<api::Done>(watch.finished.at(first)) && is<api::Done>(watch.finished.at(second)));
+        VERIFY_HOLDS(watch.finished.at(first), api::Done);
+        VERIFY_HOLDS(watch.finished.at(second), api::Done);
         watch.ask(api::Ping{});
         QCOMPARE(watch.cluster.state, api::ClusterState::stopped);
         const auto stopped_events = std::ranges::count_if(watch.events, [](const api::Event& event) {
@@ -317,19 +318,19 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         const auto response = watch.ask(topic("orders", 1));
-        QVERIFY(is<api::Failed>(response));
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+        VERIFY_HOLDS(response, api::Failed);
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
     }
     void a_topic_is_configured_and_deleted() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 2))));
-        QVERIFY(is<api::Done>(watch.ask(api::AlterConfig{{{}, "orders"}, {{"retention.ms", "60000"}}})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 2)), api::Done);
+        VERIFY_HOLDS(watch.ask(api::AlterConfig{{{}, "orders"}, {{"retention.ms", "60000"}}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].retention_ms == 60000; }));
-        QVERIFY(is<api::Done>(watch.ask(api::AddPartitions{"orders", 5})));
+        VERIFY_HOLDS(watch.ask(api::AddPartitions{"orders", 5}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].partitions == 5; }));
-        QVERIFY(is<api::Done>(watch.ask(api::DeleteTopic{"orders"})));
+        VERIFY_HOLDS(watch.ask(api::DeleteTopic{"orders"}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.topics.contains("orders"); }));
     }
 };

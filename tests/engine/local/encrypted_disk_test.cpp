@@ -128,9 +128,10 @@ private slots:
         EncryptedDiskFixture fixture;
         append(**fixture.disk.open(fixture.log, OpenMode::create),
                std::string(9000, 'x') + "my secret order");
-        QVERIFY(text_of(fixture.disk, fixture.log).ends_with("my secret order"));
+        VERIFY_ENDS_WITH(text_of(fixture.disk, fixture.log), "my secret order");
         const std::string stored = text_of(fixture.plain, fixture.log);
-        QVERIFY(stored.find("secret") == std::string::npos && stored.find("xxxx") == std::string::npos);
+        VERIFY_NOT_CONTAINS(stored, "secret");
+        VERIFY_NOT_CONTAINS(stored, "xxxx");
     }
 
     void cluster_identity_files_stay_unencrypted() {
@@ -147,8 +148,7 @@ private slots:
         append(**fixture.plain.open(fixture.log, OpenMode::create), "plain");
         for (const OpenMode mode : {OpenMode::read, OpenMode::read_write, OpenMode::create})
             QVERIFY(!fixture.disk.open(fixture.log, mode));
-        QVERIFY(text_of(fixture.disk, fixture.log).find("0.log is refused: it is not encrypted") !=
-                std::string::npos);
+        VERIFY_CONTAINS(text_of(fixture.disk, fixture.log), "0.log is refused: it is not encrypted");
         QCOMPARE(text_of(fixture.plain, fixture.log), "plain");
     }
 
@@ -182,7 +182,7 @@ private slots:
         const std::string forged =
             text_of(fixture.plain, fixture.log).replace(32, 16, text_of(fixture.plain, other), 32, 16);
         QVERIFY(platform::write_new_file(fixture.plain, other, base::as_bytes(forged)));
-        QVERIFY(text_of(fixture.disk, other).find("cannot be decrypted") != std::string::npos);
+        VERIFY_CONTAINS(text_of(fixture.disk, other), "cannot be decrypted");
     }
 
     void a_file_with_an_unwritten_header_is_reinitialized_encrypted() {
@@ -192,7 +192,7 @@ private slots:
             QCOMPARE(fixture.disk.list(fixture.log.parent_path())->at(0).size, 0U);
             append(**fixture.disk.open(fixture.log, OpenMode::read_write), "secret");
             QCOMPARE(text_of(fixture.disk, fixture.log), "secret");
-            QVERIFY(text_of(fixture.plain, fixture.log).find("secret") == std::string::npos);
+            VERIFY_NOT_CONTAINS(text_of(fixture.plain, fixture.log), "secret");
         }
     }
 
@@ -218,8 +218,8 @@ private slots:
         const Bytes part(&other, 1);
         QVERIFY(file->pwritev({&part, 1}, 5000));
         const QString message = QString::fromStdString(text_of(fixture.disk, fixture.log));
-        QVERIFY2(message.contains("0.log") && message.contains("changed or damaged near byte 4016"),
-                 qPrintable(message));
+        VERIFY_CONTAINS(message, "0.log");
+        VERIFY_CONTAINS(message, "changed or damaged near byte 4016");
         std::vector<Byte> got(4000); // The preceding page is intact.
         QCOMPARE(*(*fixture.disk.open(fixture.log, OpenMode::read))->pread(got, 0), got.size());
     }
@@ -233,7 +233,7 @@ private slots:
         });
         const auto refused = fixture.disk.open(fixture.log, OpenMode::read);
         QVERIFY(!refused);
-        QVERIFY(QString::fromStdString(refused.error().detail).contains("Key 1 is disabled"));
+        VERIFY_CONTAINS(QString::fromStdString(refused.error().detail), "Key 1 is disabled");
         fixture.keys->with([](crypto::Keyring& ring) { return ring.enable(1).has_value(); });
         QCOMPARE(text_of(fixture.disk, fixture.log), "old");
     }

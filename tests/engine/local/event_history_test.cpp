@@ -96,11 +96,11 @@ private slots:
         for (int i = 0; i < 30; ++i) {
             file.append(history.add(topic_deleted(std::string(300'000, 'x'))), history);
             file.flush();
-            QVERIFY(file_size(folder.file) <= local::EventHistoryFile::max_bytes);
+            QCOMPARE_LE(file_size(folder.file), local::EventHistoryFile::max_bytes);
         }
         QCOMPARE(folder.saved(), 3U);
         using std::filesystem::perms;
-        QVERIFY(status(folder.file).permissions() == (perms::owner_read | perms::owner_write));
+        QCOMPARE(status(folder.file).permissions(), perms::owner_read | perms::owner_write);
     }
     void a_fifo_or_a_link_is_replaced_and_never_opened() {
         const HistoryFolder folder;
@@ -142,19 +142,19 @@ private slots:
         {
             local::EmbeddedCluster first(*api::preset("dev"), {.data_dir = folder.path});
             cluster_test::Watcher watch(first);
-            QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             watch.ask(cluster_test::topic("orders", 1));
             QTRY_COMPARE(count_events<api::TopicCreated>(on_disk()), 1); // It would survive kill -9.
         }
         local::EmbeddedCluster second(*api::preset("dev"), {.data_dir = folder.path});
         const std::vector<api::Event> replayed = second.drain().events;
         QCOMPARE(count_events<api::TopicCreated>(replayed), 1);
-        QVERIFY(std::get<api::ClusterStateChanged>(replayed.back().body).state == api::ClusterState::stopped);
+        QCOMPARE(std::get<api::ClusterStateChanged>(replayed.back().body).state, api::ClusterState::stopped);
 
         cluster_test::Watcher watch(second);
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         watch.ask(api::StopCluster{});
-        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         ipc::ServedCluster attached([&] { return local::connect_control_socket(folder.path); }, true);
         cluster_test::Watcher guest(attached);
         QVERIFY(guest.wait_for_state(api::ClusterState::running));

@@ -28,8 +28,8 @@ class FaultsTest : public QObject {
                                    [](const auto& row) { return row.second.state == NodeState::online; });
     }
     static void start(Watcher& watch) {
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
     }
 
     /// The index of the first matching event, or -1.
@@ -53,9 +53,9 @@ private slots:
         start(watch);
         auto single = topic("single", 6);
         single.replication_factor = 1;
-        QVERIFY(is<api::Done>(watch.ask(single)));
+        VERIFY_HOLDS(watch.ask(single), api::Done);
         watch.events.clear();
-        QVERIFY(is<api::Done>(watch.ask(api::KillNode{broker_2})));
+        VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         const auto leaderless = [](const api::LeaderChanged& change) {
             return change.topic == "single" && change.from == 2 && change.to == -1;
         };
@@ -63,34 +63,36 @@ private slots:
         const auto killed = event_index<api::FaultStarted>(
             watch, [](const auto& change) { return change.fault.kind == FaultKind::node_killed; });
         const auto fenced = event_index(watch, NodeState::fenced);
-        QVERIFY(killed >= 0 && killed < event_index(watch, NodeState::offline));
-        QVERIFY(event_index(watch, NodeState::offline) < fenced);
-        QVERIFY(fenced < event_index<api::LeaderChanged>(watch, [](const auto&) { return true; }));
+        QCOMPARE_GE(killed, 0);
+        QCOMPARE_LT(killed, event_index(watch, NodeState::offline));
+        QCOMPARE_LT(event_index(watch, NodeState::offline), fenced);
+        QCOMPARE_LT(fenced, event_index<api::LeaderChanged>(watch, [](const auto&) { return true; }));
         const auto& fencing =
             std::get<api::BrokerStateChanged>(watch.events[static_cast<std::size_t>(fenced)].body);
         QCOMPARE(fencing.reason, api::StateReason::connection_lost);
         QCOMPARE(watch.brokers[2].state, NodeState::offline);
         watch.events.clear();
-        QVERIFY(is<api::Done>(watch.ask(api::StartNode{broker_2})));
+        VERIFY_HOLDS(watch.ask(api::StartNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::online) > 0; }));
-        QVERIFY(is<api::Done>(watch.ask(api::StopNode{broker_2})));
+        VERIFY_HOLDS(watch.ask(api::StopNode{broker_2}), api::Done);
         const auto stopped = event_index<api::FaultStarted>(
             watch, [](const auto& change) { return change.fault.kind == FaultKind::node_stopped; });
-        QVERIFY(stopped >= 0 && stopped < event_index(watch, NodeState::offline));
+        QCOMPARE_GE(stopped, 0);
+        QCOMPARE_LT(stopped, event_index(watch, NodeState::offline));
     }
     void session_expiry_is_reported_with_the_session_timeout() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
         watch.events.clear();
-        QVERIFY(is<api::Done>(watch.ask(api::FreezeNode{broker_2})));
+        VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::fenced) >= 0; }));
         const auto fenced = event_index(watch, NodeState::fenced);
-        QVERIFY(fenced > 0); // The freeze itself is reported first.
+        QCOMPARE_GT(fenced, 0); // The freeze itself is reported first.
         const auto& fencing =
             std::get<api::BrokerStateChanged>(watch.events[static_cast<std::size_t>(fenced)].body);
         QCOMPARE(fencing.reason, api::StateReason::session_expired);
-        QVERIFY(fencing.session_ms > 0);
+        QCOMPARE_GT(fencing.session_ms, 0);
         QCOMPARE(watch.brokers[2].state_reason, api::StateReason::session_expired);
         QCOMPARE(watch.brokers[2].session_ms, fencing.session_ms);
     }
@@ -99,57 +101,57 @@ private slots:
         Watcher watch(session);
         start(watch);
         for (int i = 0; i < 12; ++i)
-            QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", std::to_string(i).c_str(), "v"))));
-        QVERIFY(is<api::Done>(watch.ask(api::KillNode{broker_2})));
+            VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));
         QVERIFY(watch.wait_for([&] { return find_fault(watch, FaultKind::node_killed) != nullptr; }));
-        QVERIFY(is<api::Done>(watch.ask(api::LiftFault{find_fault(watch, FaultKind::node_killed)->key})));
+        VERIFY_HOLDS(watch.ask(api::LiftFault{find_fault(watch, FaultKind::node_killed)->key}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
-        QVERIFY(is<api::RecordsResponse>(watch.ask(scan)));
+        VERIFY_HOLDS(watch.ask(scan), api::RecordsResponse);
         QCOMPARE(watch.records.size(), std::size_t{12});
     }
     void a_frozen_broker_resumes_when_thawed() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::FreezeNode{broker_2})));
+        VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].frozen; }));
-        QVERIFY(find_fault(watch, FaultKind::node_frozen) != nullptr);
-        QVERIFY(is<api::Failed>(watch.ask(api::FreezeNode{broker_2})));
-        QVERIFY(is<api::Done>(watch.ask(api::ThawNode{broker_2})));
+        QCOMPARE_NE(find_fault(watch, FaultKind::node_frozen), nullptr);
+        VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::ThawNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers[2].frozen && watch.faults.empty(); }));
-        QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", "k", "v"))));
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
     }
     void a_command_does_not_block_on_a_frozen_broker() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
         for (const std::int32_t id : {1, 2, 3}) { // One of them is the broker that the client used last.
-            QVERIFY(is<api::Done>(watch.ask(api::FreezeNode{{NodeKind::broker, id}})));
-            QVERIFY(is<api::Done>(watch.ask(api::CreateTopic{"without-" + std::to_string(id), 1, 3, {}})));
-            QVERIFY(is<api::Done>(watch.ask(api::ThawNode{{NodeKind::broker, id}})));
+            VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::broker, id}}), api::Done);
+            VERIFY_HOLDS(watch.ask(api::CreateTopic{"without-" + std::to_string(id), 1, 3, {}}), api::Done);
+            VERIFY_HOLDS(watch.ask(api::ThawNode{{NodeKind::broker, id}}), api::Done);
         }
     }
     void a_cut_az_and_a_slow_link_are_shown_and_healed() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::CutAz{"b"})));
+        VERIFY_HOLDS(watch.ask(api::CutAz{"b"}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.azs["b"].cut && watch.links[{"a", "b"}].state.cut; }));
         QVERIFY(!watch.links[(api::LinkKey{"a", "c"})].state.cut);
-        QVERIFY(is<api::Done>(watch.ask(api::HealAz{"b"})));
+        VERIFY_HOLDS(watch.ask(api::HealAz{"b"}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.azs["b"].cut && watch.faults.empty(); }));
 
         api::SetLink slow{"a", "c", {.latency_ms = 5}, false};
-        QVERIFY(is<api::Done>(watch.ask(slow)));
+        VERIFY_HOLDS(watch.ask(slow), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.links[{"a", "c"}].state.latency_ms == 5; }));
         QCOMPARE(watch.links[(api::LinkKey{"c", "a"})].state.latency_ms, 0);
         QCOMPARE(watch.faults.size(), std::size_t{1});
-        QVERIFY(is<api::Failed>(watch.ask(api::SetLink{"a", "x", {.latency_ms = 5}})));
-        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        VERIFY_HOLDS(watch.ask(api::SetLink{"a", "x", {.latency_ms = 5}}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
     }
     void bytes_between_azs_are_shown_per_second() {
@@ -166,11 +168,11 @@ private slots:
         Watcher watch(session);
         start(watch);
         watch.events.clear();
-        QVERIFY(is<api::Done>(watch.ask(api::SetDisk{broker_2, api::DiskState::full})));
+        VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::full}), api::Done);
         // A broker detects a full disk only when it writes.
         api::ProduceRecord batch = record("orders", "k", "v");
         batch.repeat = 200;
-        QVERIFY(is<api::ProduceResponse>(watch.ask(batch)));
+        VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::fenced) >= 0; }));
         const auto fenced = static_cast<std::size_t>(event_index(watch, NodeState::fenced));
         const auto& fencing = std::get<api::BrokerStateChanged>(watch.events[fenced].body);
@@ -180,13 +182,13 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::SetDisk{broker_2, api::DiskState::full})));
+        VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::full}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].disk == api::DiskState::full; }));
-        QVERIFY(find_fault(watch, FaultKind::disk_full) != nullptr);
-        QVERIFY(is<api::Done>(watch.ask(api::SetDisk{broker_2, api::DiskState::slow, 20})));
+        QCOMPARE_NE(find_fault(watch, FaultKind::disk_full), nullptr);
+        VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::slow, 20}), api::Done);
         QVERIFY(watch.wait_for(
             [&] { return find_fault(watch, FaultKind::disk_slow) && watch.faults.size() == 1; }));
-        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
         QCOMPARE(watch.brokers[2].disk, api::DiskState::ok);
     }
@@ -194,10 +196,10 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::LosePower{"c"})));
+        VERIFY_HOLDS(watch.ask(api::LosePower{"c"}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[3].state == NodeState::offline; }));
-        QVERIFY(find_fault(watch, FaultKind::power_lost) != nullptr);
-        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        QCOMPARE_NE(find_fault(watch, FaultKind::power_lost), nullptr);
+        VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
     }
     void the_produce_rate_drops_to_zero_when_all_leaders_are_down() {
@@ -206,42 +208,42 @@ private slots:
         start(watch);
         api::ProduceRecord batch = record("orders", "k", "v");
         batch.repeat = 200;
-        QVERIFY(is<api::ProduceResponse>(watch.ask(batch)));
+        VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records_in_rate > 0; }));
-        QVERIFY(is<api::Done>(watch.ask(api::LosePower{})));
+        VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records_in_rate == 0; }));
     }
     void a_topic_survives_a_power_cut_of_the_whole_cluster() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::LosePower{})));
+        VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[1].state == NodeState::offline; }));
-        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
-        QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", "k", "v"))));
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
         QCOMPARE(watch.topics["orders"].partitions, 6);
     }
     void a_cluster_with_active_faults_stops_and_restarts_healthy() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::KillNode{{NodeKind::broker, 1}})));
-        QVERIFY(is<api::Done>(watch.ask(api::FreezeNode{broker_2})));
-        QVERIFY(is<api::Done>(watch.ask(api::CutAz{"c"})));
-        QVERIFY(is<api::Done>(watch.ask(api::SetLink{"a", "b", {.latency_ms = 50, .loss = 0.2}})));
-        QVERIFY(is<api::Done>(watch.ask(api::SetDisk{{NodeKind::broker, 3}, api::DiskState::full})));
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+        VERIFY_HOLDS(watch.ask(api::KillNode{{NodeKind::broker, 1}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::CutAz{"c"}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::SetLink{"a", "b", {.latency_ms = 50, .loss = 0.2}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::SetDisk{{NodeKind::broker, 3}, api::DiskState::full}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(all_online(watch));
-        QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", "k", "v"))));
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
     }
     void maintenance_restarts_every_broker_once() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::StartMaintenance{})));
+        VERIFY_HOLDS(watch.ask(api::StartMaintenance{}), api::Done);
         QVERIFY(!watch.cluster.maintenance);
         QVERIFY(all_online(watch));
         std::vector<std::int32_t> restarted;
@@ -262,7 +264,7 @@ private slots:
         start(watch);
         // Every node runs, so the operation is accepted, but the controllers cannot reach each other.
         for (const auto& [from, to] : {std::pair("a", "b"), std::pair("b", "c"), std::pair("c", "a")})
-            QVERIFY(is<api::Done>(watch.ask(api::SetLink{from, to, {.cut = true}})));
+            VERIFY_HOLDS(watch.ask(api::SetLink{from, to, {.cut = true}}), api::Done);
         api::Command command = api::StartMaintenance{};
         if (restarts_controllers)
             command = api::AlterConfig{.owner = {api::ConfigResource::all_brokers, {}},
@@ -280,9 +282,9 @@ private slots:
         };
         QCOMPARE(event_index<api::MaintenanceChanged>(watch, restarting), -1);
 
-        QVERIFY(is<api::Done>(watch.ask(api::LiftAllFaults{})));
+        VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
-        QVERIFY(is<api::Done>(watch.finished.at(request_id)));
+        VERIFY_HOLDS(watch.finished.at(request_id), api::Done);
         QVERIFY(all_online(watch));
     }
     void maintenance_holds_a_broker_down_until_it_is_stopped() {
@@ -290,32 +292,32 @@ private slots:
         Watcher watch(session);
         start(watch);
         const auto refused = watch.ask(api::StartMaintenance{2 * api::StartMaintenance::max_hold_ms});
-        QVERIFY(is<api::Failed>(refused));
+        VERIFY_HOLDS(refused, api::Failed);
         const api::RequestId request_id =
             session.submit(api::StartMaintenance{api::StartMaintenance::max_hold_ms});
         QVERIFY(watch.wait_for(
             [&] { return watch.cluster.maintenance && watch.cluster.maintenance->down_until_ms; }));
         QCOMPARE(watch.brokers[1].state, NodeState::offline);
-        QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", "k", "v"))));
-        QVERIFY(is<api::Done>(watch.ask(api::StopMaintenance{})));
+        VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(api::StopMaintenance{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
-        QVERIFY(is<api::Failed>(watch.finished.at(request_id)));
+        VERIFY_HOLDS(watch.finished.at(request_id), api::Failed);
         QVERIFY(all_online(watch));
         // Stopping the cluster does not wait for the hold time.
         session.submit(api::StartMaintenance{api::StartMaintenance::max_hold_ms});
         QVERIFY(watch.wait_for(
             [&] { return watch.cluster.maintenance && watch.cluster.maintenance->down_until_ms; }));
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
     }
     void a_removed_broker_is_drained_and_its_folder_deleted() {
         local::EmbeddedCluster session(*api::preset("ha6"), {});
         Watcher watch(session);
         start(watch);
         for (int i = 0; i < 12; ++i)
-            QVERIFY(is<api::ProduceResponse>(watch.ask(record("orders", std::to_string(i).c_str(), "v"))));
+            VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
         const std::filesystem::path folder = watch.cluster.data_dir + "/broker-2";
         QVERIFY(std::filesystem::exists(folder));
-        QVERIFY(is<api::Done>(watch.ask(api::RemoveBroker{2})));
+        VERIFY_HOLDS(watch.ask(api::RemoveBroker{2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers.contains(2); }));
         QVERIFY(!std::filesystem::exists(folder));
         for (const auto& [key, row] : watch.partitions) {
@@ -325,10 +327,10 @@ private slots:
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
-        QVERIFY(is<api::RecordsResponse>(watch.ask(scan)));
+        VERIFY_HOLDS(watch.ask(scan), api::RecordsResponse);
         QCOMPARE(watch.records.size(), std::size_t{12});
         // Broker 5 is alone in its AZ now.
-        QVERIFY(is<api::Failed>(watch.ask(api::RemoveBroker{5})));
+        VERIFY_HOLDS(watch.ask(api::RemoveBroker{5}), api::Failed);
     }
     void a_killed_active_controller_is_replaced_and_comes_back() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
@@ -341,10 +343,10 @@ private slots:
         };
         QVERIFY(watch.wait_for([&] { return active() > 0; }));
         const std::int32_t first = active();
-        QVERIFY(is<api::Done>(watch.ask(api::KillNode{{NodeKind::controller, first}})));
+        VERIFY_HOLDS(watch.ask(api::KillNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return active() > 0 && active() != first; }));
-        QVERIFY(is<api::Done>(watch.ask(topic("after", 3))));
-        QVERIFY(is<api::Done>(watch.ask(api::StartNode{{NodeKind::controller, first}})));
+        VERIFY_HOLDS(watch.ask(topic("after", 3)), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.controllers[first].state == NodeState::online; }));
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
     }
@@ -354,20 +356,20 @@ private slots:
         start(watch);
         auto pair = topic("pair", 1);
         pair.replication_factor = 1;
-        QVERIFY(is<api::Done>(watch.ask(pair)));
+        VERIFY_HOLDS(watch.ask(pair), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.partitions.contains({"pair", 0}); }));
         const std::int32_t old = watch.partitions[{"pair", 0}].replicas[0];
         const std::int32_t other = old % 3 + 1;
-        QVERIFY(is<api::Done>(watch.ask(api::ReassignPartitions{{{"pair", 0, {other}}}, 0})));
+        VERIFY_HOLDS(watch.ask(api::ReassignPartitions{{{"pair", 0, {other}}}, 0}), api::Done);
         const auto moved = [&](api::ReassignmentStep step) {
             return event_index<api::ReassignmentChanged>(watch, [&](const auto& change) {
                 return change.topic == "pair" && change.step == step && change.replicas == std::vector{other};
             });
         };
         QVERIFY(watch.wait_for([&] { return moved(api::ReassignmentStep::completed) >= 0; }));
-        QVERIFY(moved(api::ReassignmentStep::started) <= moved(api::ReassignmentStep::completed));
+        QCOMPARE_LE(moved(api::ReassignmentStep::started), moved(api::ReassignmentStep::completed));
 
-        QVERIFY(is<api::Done>(watch.ask(api::AddPartitions{"pair", 4})));
+        VERIFY_HOLDS(watch.ask(api::AddPartitions{"pair", 4}), api::Done);
         QVERIFY(watch.wait_for([&] {
             return event_index<api::PartitionsAdded>(
                        watch, [](const auto& change) { return change.partitions == 4; }) >= 0;
@@ -377,22 +379,22 @@ private slots:
                 return change.topic == "pair" && change.key == "retention.ms" && change.value == value;
             });
         };
-        QVERIFY(is<api::Done>(watch.ask(api::AlterConfig{{{}, "pair"}, {{"retention.ms", "60000"}}})));
+        VERIFY_HOLDS(watch.ask(api::AlterConfig{{{}, "pair"}, {{"retention.ms", "60000"}}}), api::Done);
         QVERIFY(watch.wait_for([&] { return set("60000") >= 0; }));
-        QVERIFY(is<api::Done>(watch.ask(api::AlterConfig{{{}, "pair"}, {{"retention.ms", std::nullopt}}})));
+        VERIFY_HOLDS(watch.ask(api::AlterConfig{{{}, "pair"}, {{"retention.ms", std::nullopt}}}), api::Done);
         QVERIFY(watch.wait_for([&] { return set(std::nullopt) > set("60000"); }));
     }
     void a_broker_is_added_and_can_lead() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
-        QVERIFY(is<api::Done>(watch.ask(api::AddBroker{"b"})));
+        VERIFY_HOLDS(watch.ask(api::AddBroker{"b"}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers.contains(4) && all_online(watch); }));
         QCOMPARE(watch.brokers[4].az, std::string("b"));
-        QVERIFY(watch.cluster.bootstrap.find(watch.brokers[4].address) != std::string::npos);
-        QVERIFY(is<api::Done>(watch.ask(topic("wide", 60))));
+        VERIFY_CONTAINS(watch.cluster.bootstrap, watch.brokers[4].address);
+        VERIFY_HOLDS(watch.ask(topic("wide", 60)), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[4].leaders > 0; }));
-        QVERIFY(is<api::Failed>(watch.ask(api::AddBroker{"x"})));
+        VERIFY_HOLDS(watch.ask(api::AddBroker{"x"}), api::Failed);
     }
 };
 

@@ -21,48 +21,48 @@ private slots:
     void a_group_is_listed_with_its_offsets_until_it_is_deleted() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 2))));
-        QVERIFY(groups(watch).empty());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 2)), api::Done);
+        VERIFY_EMPTY(groups(watch));
         for (const std::int64_t time : {1'000, 2'000, 3'000}) {
             api::ProduceRecord command = record("orders", "key", "value");
             command.partition = 0;
             command.timestamp_ms = 1'700'000'000'000 + time;
-            QVERIFY(is<api::ProduceResponse>(watch.ask(command)));
+            VERIFY_HOLDS(watch.ask(command), api::ProduceResponse);
         }
 
         const std::vector<api::GroupOffset> committed{{"orders", 0, 2}, {"orders", 1, 0}};
-        QVERIFY(is<api::Done>(watch.ask(api::ResetGroup{"billing", committed})));
-        QVERIFY(is<api::Done>(watch.ask(api::ResetGroup{"audit", {{"orders", 0, 3}}})));
+        VERIFY_HOLDS(watch.ask(api::ResetGroup{"billing", committed}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ResetGroup{"audit", {{"orders", 0, 3}}}), api::Done);
         const auto all = groups(watch);
         QCOMPARE(all.size(), std::size_t{2});
         QCOMPARE(all[0].id, std::string("audit"));
         const auto billing = groups(watch, "billing");
         QCOMPARE(billing.size(), std::size_t{1});
         QCOMPARE(billing[0].state, std::string("Empty"));
-        QVERIFY(billing[0].offsets == committed);
+        QCOMPARE(billing[0].offsets, committed);
         // The feed also carries the offsets, so a page that opens later has them without a request.
         QVERIFY(watch.wait_for([&] { return watch.groups["billing"].offsets == committed; }));
         QCOMPARE(watch.groups["billing"].members, 0);
 
         const auto found = watch.ask(api::FindOffsets{committed, 1'700'000'001'500});
-        QVERIFY(is<api::OffsetsResponse>(found));
+        VERIFY_HOLDS(found, api::OffsetsResponse);
         // Partition 1 has no record that recent.
         const std::vector<api::GroupOffset> second{{"orders", 0, 1}};
-        QVERIFY(found.get<api::OffsetsResponse>().offsets == second);
+        QCOMPARE(found.get<api::OffsetsResponse>().offsets, second);
 
         // The timestamp of the next record to consume in each partition. Partition 1 has none yet.
         const auto times = watch.ask(api::FindRecordTimes{committed});
-        QVERIFY(is<api::RecordTimesResponse>(times));
+        VERIFY_HOLDS(times, api::RecordTimesResponse);
         const auto& known = times.get<api::RecordTimesResponse>().times;
         QCOMPARE(known.size(), std::size_t{1});
-        QVERIFY(known[0].place == committed[0]);
+        QCOMPARE(known[0].place, committed[0]);
         QCOMPARE(known[0].timestamp_ms, std::int64_t{1'700'000'003'000});
 
-        QVERIFY(is<api::Done>(watch.ask(api::DeleteGroup{"billing"})));
-        QVERIFY(groups(watch, "billing").empty());
+        VERIFY_HOLDS(watch.ask(api::DeleteGroup{"billing"}), api::Done);
+        VERIFY_EMPTY(groups(watch, "billing"));
         QVERIFY(watch.wait_for([&] { return !watch.groups.contains("billing"); }));
-        QVERIFY(is<api::Failed>(watch.ask(api::DeleteGroup{"billing"})));
+        VERIFY_HOLDS(watch.ask(api::DeleteGroup{"billing"}), api::Failed);
         QCOMPARE(groups(watch).size(), std::size_t{1});
     }
     void a_group_without_a_coordinator_is_not_reported_as_missing() {
@@ -71,23 +71,23 @@ private slots:
         layout.broker_config["min.insync.replicas"] = "1";
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         const std::vector<api::GroupOffset> committed{{"orders", 0, 0}};
-        QVERIFY(is<api::Done>(watch.ask(api::ResetGroup{"billing", committed})));
+        VERIFY_HOLDS(watch.ask(api::ResetGroup{"billing", committed}), api::Done);
         for (const std::int32_t id : {1, 2, 3}) { // One of them is the coordinator.
             const api::NodeRef broker{api::NodeKind::broker, id};
-            QVERIFY(is<api::Done>(watch.ask(api::StopNode{broker})));
+            VERIFY_HOLDS(watch.ask(api::StopNode{broker}), api::Done);
             const api::RequestId request_id = session.submit(api::DescribeGroups{"billing"});
-            QVERIFY(is<api::Done>(watch.ask(api::StartNode{broker})));
+            VERIFY_HOLDS(watch.ask(api::StartNode{broker}), api::Done);
             QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
             const api::ResponseBody& response = watch.finished.at(request_id);
             if (is<api::Failed>(response)) { // It timed out before the coordinator was back.
-                QVERIFY(response.get<api::Failed>().code != kafka::ErrorCode::group_id_not_found);
+                QCOMPARE_NE(response.get<api::Failed>().code, kafka::ErrorCode::group_id_not_found);
                 continue;
             }
             QCOMPARE(response.get<api::GroupsResponse>().groups.size(), std::size_t{1});
-            QVERIFY(response.get<api::GroupsResponse>().groups[0].offsets == committed);
+            QCOMPARE(response.get<api::GroupsResponse>().groups[0].offsets, committed);
         }
     }
 };

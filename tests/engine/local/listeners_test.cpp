@@ -59,15 +59,16 @@ private slots:
         layout.listeners.tls = layout.listeners.in_cluster_tls = true;
         local::EmbeddedCluster session(layout, options("both"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
         const auto produced = watch.ask(record("orders", "k", "v"));
-        QVERIFY(is<api::ProduceResponse>(produced) && !produced.get<api::ProduceResponse>().failure);
+        VERIFY_HOLDS(produced, api::ProduceResponse);
+        QVERIFY(!produced.get<api::ProduceResponse>().failure);
         const auto plain = fetch_metadata(watch, api::ListenerKind::plaintext);
         QVERIFY2(plain && all_at_port(*plain, 9092, 3), plain ? "" : plain.error().detail.c_str());
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
         QVERIFY2(secure && all_at_port(*secure, 9094, 3), secure ? "" : secure.error().detail.c_str());
-        QVERIFY(bootstrap(watch, api::ListenerKind::scram).empty());
+        VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::scram));
     }
 
     void a_tls_only_cluster_can_be_managed_and_extended() {
@@ -76,11 +77,11 @@ private slots:
         layout.listeners.tls = true;
         local::EmbeddedCluster session(layout, options("closed"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         api::AddBroker add_broker;
         add_broker.az = "a";
-        QVERIFY(is<api::Done>(watch.ask(add_broker)));
+        VERIFY_HOLDS(watch.ask(add_broker), api::Done);
         QVERIFY(watch.wait_for(
             [&] { return watch.brokers.contains(2) && watch.brokers[2].state == api::NodeState::online; }));
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
@@ -92,29 +93,29 @@ private slots:
         {
             local::EmbeddedCluster session(*api::preset("single"), options("locked"));
             Watcher watch(session);
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(topic("orders", 1))));
-            QVERIFY(is<api::Failed>(watch.ask(key)));
-            QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-            QVERIFY(is<api::Done>(watch.ask(key)));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+            VERIFY_HOLDS(watch.ask(key), api::Failed);
+            VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+            VERIFY_HOLDS(watch.ask(key), api::Done);
         }
         local::EmbeddedCluster session(*api::preset("single"), options("locked"));
         Watcher watch(session);
-        QVERIFY(is<api::Failed>(watch.ask(api::StartCluster{})));
-        QVERIFY(watch.cluster.security.at_rest == api::AtRestRow({key.place, {}}));
-        QVERIFY(is<api::Failed>(watch.ask(api::UseMasterKey{key.place, std::string(64, 'b')})));
-        QVERIFY(is<api::Done>(watch.ask(key)));
-        QVERIFY(is<api::Done>(watch.ask(api::ChangeKey{})));
-        QVERIFY(is<api::Done>(watch.ask(api::ChangeKey{api::KeyAction::disable, 1})));
-        QVERIFY(is<api::Failed>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(api::ChangeKey{api::KeyAction::enable, 1})));
-        QVERIFY(is<api::Failed>(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1})));
-        QVERIFY(is<api::Done>(watch.ask(api::ChangeKey{api::KeyAction::re_encrypt})));
-        QVERIFY(is<api::Done>(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1})));
-        QVERIFY(is<api::Done>(watch.ask(api::DecryptCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Failed);
+        QCOMPARE(watch.cluster.security.at_rest, api::AtRestRow({key.place, {}}));
+        VERIFY_HOLDS(watch.ask(api::UseMasterKey{key.place, std::string(64, 'b')}), api::Failed);
+        VERIFY_HOLDS(watch.ask(key), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::disable, 1}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::enable, 1}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::re_encrypt}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::DecryptCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.at_rest);
-        QVERIFY(is<api::Failed>(watch.ask(topic("orders", 1)))); // The topic still exists.
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Failed); // The topic still exists.
     }
 
     void listener_changes_made_while_stopped_apply_at_the_next_start() {
@@ -123,12 +124,12 @@ private slots:
         QVERIFY(local::save_document(kept.document, *api::preset("single")));
         local::EmbeddedCluster session(*api::preset("single"), kept);
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-        QVERIFY(is<api::Failed>(watch.ask(api::SwitchListeners{{.plaintext = false}})));
-        QVERIFY(is<api::Done>(watch.ask(api::SwitchListeners{{.plaintext = false, .tls = true}})));
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(bootstrap(watch, api::ListenerKind::plaintext).empty());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false}}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false, .tls = true}}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::plaintext));
         QVERIFY(fetch_metadata(watch, api::ListenerKind::tls));
     }
 
@@ -137,9 +138,9 @@ private slots:
         layout.listeners.reach = api::ListenerReach::containers;
         local::EmbeddedCluster session(layout, options("blocked"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(watch.cluster.security.plan.reach == api::ListenerReach::machine);
-        QVERIFY(watch.cluster.layout.listeners.reach == api::ListenerReach::containers);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        QCOMPARE(watch.cluster.security.plan.reach, api::ListenerReach::machine);
+        QCOMPARE(watch.cluster.layout.listeners.reach, api::ListenerReach::containers);
     }
 
     void a_stopped_cluster_with_an_unapproved_link_changes_no_setting() {
@@ -150,27 +151,27 @@ private slots:
         std::filesystem::create_directory_symlink(outside.path().toStdString(), linked.data_dir);
         local::EmbeddedCluster session(*api::preset("single"), linked);
         Watcher watch(session);
-        QVERIFY(is<api::Failed>(watch.ask(api::SwitchListeners{{.tls = true}})));
-        QVERIFY(is<api::Failed>(watch.ask(api::AddRecommendedAlarms{})));
+        VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.tls = true}}), api::Failed);
+        VERIFY_HOLDS(watch.ask(api::AddRecommendedAlarms{}), api::Failed);
         QVERIFY(std::filesystem::is_empty(linked.data_dir));
     }
 
     void a_child_process_does_not_inherit_listening_sockets() {
         local::EmbeddedCluster session(*api::preset("single"), options("inherited"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         // QProcess is avoided because ThreadSanitizer cannot follow its clone().
         const std::unique_ptr<FILE, int (*)(FILE*)> child(::popen("cat", "w"), ::pclose);
         QVERIFY(child);
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
     }
 
     void a_listener_added_at_runtime_survives_a_restart() {
         local::EmbeddedCluster session(*api::preset("dev"), options("switched"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(bootstrap(watch, api::ListenerKind::tls).empty());
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::tls));
         api::SwitchListeners command;
         command.plan.tls = true;
         const auto switched = watch.ask(command);
@@ -178,27 +179,28 @@ private slots:
                  is<api::Failed>(switched) ? switched.get<api::Failed>().detail.c_str() : "");
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
         QVERIFY2(secure && all_at_port(*secure, 9094, 3), secure ? "" : secure.error().detail.c_str());
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(fetch_metadata(watch, api::ListenerKind::tls).has_value());
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        QVERIFY(fetch_metadata(watch, api::ListenerKind::tls));
         command.plan.plaintext = command.plan.tls = false;
-        QVERIFY(is<api::Failed>(watch.ask(command)));
+        VERIFY_HOLDS(watch.ask(command), api::Failed);
     }
 
     void a_running_cluster_switches_from_plaintext_to_tls_and_back() {
         local::EmbeddedCluster session(*api::preset("ha"), options("converted"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
         api::SwitchListeners command;
         command.plan.plaintext = false;
         command.plan.tls = true;
-        QVERIFY(is<api::Done>(watch.ask(command)));
+        VERIFY_HOLDS(watch.ask(command), api::Done);
         QVERIFY(watch.cluster.security.plan.in_cluster_tls);
-        QVERIFY(bootstrap(watch, api::ListenerKind::plaintext).empty());
+        VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::plaintext));
         const auto over_tls = watch.ask(record("orders", "k", "secret"));
-        QVERIFY(is<api::ProduceResponse>(over_tls) && !over_tls.get<api::ProduceResponse>().failure);
-        QVERIFY(is<api::Done>(watch.ask(api::SwitchListeners{})));
+        VERIFY_HOLDS(over_tls, api::ProduceResponse);
+        QVERIFY(!over_tls.get<api::ProduceResponse>().failure);
+        VERIFY_HOLDS(watch.ask(api::SwitchListeners{}), api::Done);
         const auto plain = fetch_metadata(watch, api::ListenerKind::plaintext);
         QVERIFY2(plain && all_at_port(*plain, 9092, 3), plain ? "" : plain.error().detail.c_str());
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
@@ -207,16 +209,16 @@ private slots:
     void network_rules_change_at_runtime() {
         local::EmbeddedCluster session(*api::preset("single"), options("rules"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext).has_value());
-        QVERIFY(is<api::Done>(watch.ask(api::SetNetworkRules{{{"192.0.2.0/24:9092"}}})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext));
+        VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"192.0.2.0/24:9092"}}}), api::Done);
         QVERIFY(!fetch_metadata(watch, api::ListenerKind::plaintext));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1)))); // The cluster's own client is exempt.
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The cluster's own client is exempt.
         QVERIFY(watch.wait_for([&] { return watch.cluster.security.denied_connections > 0; }));
-        QVERIFY(is<api::Failed>(watch.ask(api::SetNetworkRules{{{"not-an-address"}}})));
+        VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"not-an-address"}}}), api::Failed);
         QCOMPARE(watch.cluster.security.network_rules->front().rule, std::string("192.0.2.0/24:9092"));
-        QVERIFY(is<api::Done>(watch.ask(api::SetNetworkRules{})));
-        QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext).has_value());
+        VERIFY_HOLDS(watch.ask(api::SetNetworkRules{}), api::Done);
+        QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext));
     }
 
     void a_plaintext_client_on_a_tls_listener_is_reported() {
@@ -224,7 +226,7 @@ private slots:
         layout.listeners.tls = true;
         local::EmbeddedCluster session(layout, options("refused"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         client::ClusterOptions plaintext_options;
         plaintext_options.bootstrap = net::parse_bootstrap(bootstrap(watch, api::ListenerKind::tls)).value();
         plaintext_options.operation_timeout = std::chrono::milliseconds(300);

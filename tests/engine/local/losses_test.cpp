@@ -214,7 +214,8 @@ private slots:
         };
         QVERIFY(!resumes(1)); // It is not running yet.
         run.report_leader(4, 0, 100, {}, api::NodeState::starting);
-        QVERIFY(resumes(1) && !resumes(2));
+        QVERIFY(resumes(1));
+        QVERIFY(!resumes(2));
         run.report_leader(5, 100, 100);
         QVERIFY(!resumes(1));
     }
@@ -254,7 +255,7 @@ private slots:
         QVERIFY(save(first));
         AggregatorRunFixture second;
         restore(second);
-        QVERIFY(second.aggregator.loss_state() == first.aggregator.loss_state()); // No topic seen yet.
+        QCOMPARE(second.aggregator.loss_state(), first.aggregator.loss_state()); // No topic seen yet.
         second.report_topic(6);
         second.report_leader(6, 288, 290);
         QCOMPARE(second.lost().committed, 13);

@@ -40,7 +40,7 @@ private slots:
         const std::vector brokers{broker(1, "a"), broker(2, "b"), broker(3, "c")};
         const auto moves = local::drain_plan({partition(0, {1, 2, 3})}, brokers, 2);
         QVERIFY(!moves);
-        QVERIFY(moves.error().detail.find("orders") != std::string::npos);
+        VERIFY_CONTAINS(moves.error().detail, "orders");
     }
     void exported_server_properties_are_valid_for_apache_kafka() {
         local::NodeList list;
@@ -62,7 +62,7 @@ private slots:
               "controller.quorum.voters=101@127.10.1.101:9093\n", "listeners=PLAINTEXT://127.10.1.1:9092\n",
               "log.dirs=/data/\\u00e9t\\u00e9/broker-1\n"})
             QVERIFY2(text.find(line) != std::string::npos, line);
-        QVERIFY(text.find("session.timeout") == std::string::npos);
+        VERIFY_NOT_CONTAINS(text, "session.timeout");
     }
 };
 

@@ -34,22 +34,22 @@ private slots:
             return watcher.ask(api::ListPluginPackages{}).get<api::PluginPackagesResponse>().packages;
         };
         const std::size_t catalogue_size = packages().size();
-        QVERIFY(watcher.ask(api::InstallPlugin{"relative.jar"}).is<api::Failed>());
+        VERIFY_HOLDS(watcher.ask(api::InstallPlugin{"relative.jar"}), api::Failed);
 
         const api::RequestId running = cluster.submit(api::InstallPlugin{"connect"});
         const api::RequestId waiting = cluster.submit(api::InstallPlugin{"com.example:acme:1"});
         const api::RequestId removal = cluster.submit(api::RemovePlugin{"mongodb"});
         QTRY_VERIFY_WITH_TIMEOUT(packages().front().step.starts_with("Downloading"), 30'000);
         QCOMPARE(packages().back().name, std::string("acme"));
-        QVERIFY(packages().back().state == api::PluginPackage::State::installing);
+        QCOMPARE(packages().back().state, api::PluginPackage::State::installing);
 
         cluster.submit(api::CancelPluginInstall{});
         QVERIFY(watcher.wait_for([&] { return watcher.finished.contains(removal); }));
-        QVERIFY(watcher.finished.at(running).is<api::Failed>());
-        QVERIFY(watcher.finished.at(waiting).is<api::Failed>());
-        QVERIFY(watcher.finished.at(removal).is<api::Done>());
+        VERIFY_HOLDS(watcher.finished.at(running), api::Failed);
+        VERIFY_HOLDS(watcher.finished.at(waiting), api::Failed);
+        VERIFY_HOLDS(watcher.finished.at(removal), api::Done);
         QCOMPARE(packages().size(), catalogue_size);
-        QVERIFY(packages().front().state == api::PluginPackage::State::not_installed);
+        QCOMPARE(packages().front().state, api::PluginPackage::State::not_installed);
 
         cluster.submit(api::InstallPlugin{"connect"}); // The cluster's destructor must cancel this one.
     }

@@ -49,13 +49,13 @@ private slots:
         ReconcileInputs inputs;
         inputs.document = ha();
         const auto result = *local::reconcile(inputs);
-        QVERIFY(result.layout == ha());
-        QVERIFY(result.findings.empty());
+        QCOMPARE(result.layout, ha());
+        VERIFY_EMPTY(result.findings);
     }
     void an_unchanged_cluster_has_no_findings() {
         const auto result = *local::reconcile(unchanged_cluster_inputs());
-        QVERIFY(result.layout == *unchanged_cluster_inputs().previous_layout);
-        QVERIFY(result.findings.empty());
+        QCOMPARE(result.layout, *unchanged_cluster_inputs().previous_layout);
+        VERIFY_EMPTY(result.findings);
     }
     void runtime_broker_changes_override_a_stale_document() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
@@ -64,8 +64,8 @@ private slots:
         inputs.folders = {1, 3, 4, 5};
         inputs.assigned = {{1, {"a", 5}}, {3, {"c", 5}}, {4, {"a", 0}}, {5, {"b", 5}}};
         const auto result = *local::reconcile(inputs);
-        QVERIFY(result.layout == *inputs.previous_layout);
-        QVERIFY(result.findings.empty());
+        QCOMPARE(result.layout, *inputs.previous_layout);
+        VERIFY_EMPTY(result.findings);
     }
     void a_broker_added_to_the_document_joins() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(result.findings[0].broker, 7);
         QCOMPARE(result.findings[1].kind, FindingKind::folder_missing);
         QCOMPARE(result.findings[1].broker, 2);
-        for (const auto& finding : result.findings) QVERIFY(local::finding_message(finding).size() > 40);
+        for (const auto& finding : result.findings) QCOMPARE_GT(local::finding_message(finding).size(), 40);
     }
     void edited_settings_and_addresses_are_applied() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
@@ -141,7 +141,7 @@ private slots:
         const auto result = *local::reconcile(inputs);
         QCOMPARE(result.layout.broker_config.at("num.partitions"), std::string("7"));
         QCOMPARE(result.layout.address_range, 33);
-        QVERIFY(result.findings.empty());
+        VERIFY_EMPTY(result.findings);
     }
     void an_edit_keeps_every_setting_that_was_made_at_run_time() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
@@ -162,8 +162,8 @@ private slots:
             layout->listeners.iam = true;
             add(*layout, 2, 9);
         }
-        QVERIFY(local::reconcile(inputs)->layout == expected);
-        QVERIFY(local::widened_keys(running, expected).empty());
+        QCOMPARE(local::reconcile(inputs)->layout, expected);
+        VERIFY_EMPTY(local::widened_keys(running, expected));
         QCOMPARE(local::widened_keys(running, ha()),
                  (std::vector<std::string>{"listeners.plaintext", "network_rules",
                                            "broker_config.allow.everyone.if.no.acl.found"}));
@@ -217,8 +217,7 @@ private slots:
         QVERIFY(!refused);
         for (const std::string& expected :
              {(home / "copy" / "ha.riparium").string(), other.string(), (home / "two" / "ha.data").string()})
-            QVERIFY2(refused.error().detail.find(expected) != std::string::npos,
-                     refused.error().detail.c_str());
+            VERIFY_CONTAINS(refused.error().detail, expected);
         std::filesystem::create_directories(home / "three" / "ha.data");
         QVERIFY(start(write("three", ha()), home / "three" / "ha.data"));
         QVERIFY(

@@ -21,7 +21,8 @@ class RecordsTest : public QObject {
         command.partition = partition;
         command.timestamp_ms = time;
         const auto response = watch.ask(command);
-        QVERIFY(is<api::ProduceResponse>(response) && !response.get<api::ProduceResponse>().failure);
+        VERIFY_HOLDS(response, api::ProduceResponse);
+        QVERIFY(!response.get<api::ProduceResponse>().failure);
     }
 
     /// The values of one page, in the order received.
@@ -40,8 +41,8 @@ private slots:
     void records_of_six_partitions_are_returned_in_the_requested_order() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 6))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
         std::vector<std::string> written;
         for (int i = 0; i < 30; ++i) { // Partition 5 stays empty.
             written.push_back("live " + std::to_string(i));
@@ -68,7 +69,8 @@ private slots:
         scan.limit = 12;
         const auto last = read(watch, scan);
         QCOMPARE(last.size(), std::size_t{12});
-        QVERIFY(std::ranges::count(last, "old into live") == 1 && std::ranges::count(last, "old alone") == 1);
+        QCOMPARE(std::ranges::count(last, "old into live"), 1);
+        QCOMPARE(std::ranges::count(last, "old alone"), 1);
 
         scan.limit = 500;
         scan.start = api::FromOldest{};
@@ -78,8 +80,8 @@ private slots:
     void an_analysis_covers_all_partitions_and_more_records_than_a_page() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
         api::ProduceRecords many;
         for (int i = 0; i < 3000; ++i) {
             api::ProduceRecord& one =
@@ -87,8 +89,8 @@ private slots:
             one.partition = i % 3 == 0 ? 0 : 2;
             if (i >= 2990) one.value.reset();
         }
-        QVERIFY(is<api::ProduceResponse>(watch.ask(std::move(many))));
-        QVERIFY(is<api::Done>(watch.ask(api::DeleteRecords{"orders", 0, 500})));
+        VERIFY_HOLDS(watch.ask(std::move(many)), api::ProduceResponse);
+        VERIFY_HOLDS(watch.ask(api::DeleteRecords{"orders", 0, 500}), api::Done);
         const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
         QVERIFY(!analysis.failure);
         QCOMPARE(analysis.offsets_read, 2500);
@@ -102,15 +104,15 @@ private slots:
     void an_analysis_does_not_count_transaction_markers() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
         const api::ProducerPlan plan{
             .topic = "orders", .rate = 500, .delivery = api::Delivery::transactional};
-        QVERIFY(is<api::Done>(watch.ask(api::StartLoadGenerators{"writer", plan})));
+        VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"writer", plan}), api::Done);
         const auto writer = [&] { return watch.applications.begin()->second; };
         QVERIFY(watch.wait_for([&] { return !watch.applications.empty() && writer().acknowledged > 0; }));
-        QVERIFY(
-            is<api::Done>(watch.ask(api::ControlLoadGenerator{writer().id, api::LoadGeneratorAction::stop})));
+        VERIFY_HOLDS(watch.ask(api::ControlLoadGenerator{writer().id, api::LoadGeneratorAction::stop}),
+                     api::Done);
         QVERIFY(watch.wait_for([&] {
             return api::has_ended(writer().state) && watch.topics["orders"].records > writer().acknowledged;
         }));
@@ -122,8 +124,8 @@ private slots:
     void bulk_produced_records_can_be_counted_by_time_and_filtered_by_field() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 3))));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
         api::ProduceRecords many;
         for (int i = 0; i < 100; ++i) {
             const std::string text = std::to_string(i);
@@ -131,14 +133,14 @@ private slots:
             many.records.back().timestamp_ms = live + i * 10;
         }
         const auto written = watch.ask(std::move(many));
-        QVERIFY(is<api::ProduceResponse>(written));
+        VERIFY_HOLDS(written, api::ProduceResponse);
         QCOMPARE(written.get<api::ProduceResponse>().done, 100);
 
         api::CountByTime query;
         query.topic = "orders";
         query.parts = 9;
         const auto response = watch.ask(query);
-        QVERIFY(is<api::TimesResponse>(response));
+        VERIFY_HOLDS(response, api::TimesResponse);
         const auto& times = response.get<api::TimesResponse>();
         QCOMPARE(times.from_ms, live);
         QCOMPARE(times.to_ms, live + 990);

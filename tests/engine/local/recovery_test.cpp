@@ -19,13 +19,13 @@ class RecoveryTest : public QObject {
     /// A running `ha` cluster with ten records in the only partition of "orders".
     struct Cluster {
         explicit Cluster(std::int32_t replication_factor = 3) {
-            QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+            VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             api::CreateTopic orders = topic("orders", 1);
             orders.replication_factor = static_cast<decltype(orders.replication_factor)>(replication_factor);
-            QVERIFY(is<api::Done>(watch.ask(orders)));
+            VERIFY_HOLDS(watch.ask(orders), api::Done);
             api::ProduceRecord batch = record("orders", "k", "v");
             batch.repeat = 10;
-            QVERIFY(is<api::ProduceResponse>(watch.ask(batch)));
+            VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
             QVERIFY(watch.wait_for([this] { return partition().high_watermark == 10; }));
         }
         const api::PartitionRow& partition() { return watch.partitions[{"orders", 0}]; }
@@ -49,16 +49,20 @@ private slots:
     void a_killed_and_a_frozen_broker_return_but_a_stopped_one_does_not() {
         Cluster it;
         const std::string address = it.watch.brokers[1].address;
-        QVERIFY(it.does(api::KillNode{broker(1)}) && it.does(api::FreezeNode{broker(2)}));
-        QVERIFY(it.does(api::StopNode{broker(3)}) && it.does(api::LoseVolume{3}));
-        QVERIFY(it.watch.cluster.recoveries.empty());
+        QVERIFY(it.does(api::KillNode{broker(1)}));
+        QVERIFY(it.does(api::FreezeNode{broker(2)}));
+        QVERIFY(it.does(api::StopNode{broker(3)}));
+        QVERIFY(it.does(api::LoseVolume{3}));
+        VERIFY_EMPTY(it.watch.cluster.recoveries);
         QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
-        QVERIFY(it.reaches(1, Step::recovered) && it.reaches(2, Step::recovered));
-        QVERIFY(it.steps(1) ==
-                std::vector({Step::detected, Step::replacing, Step::catching_up, Step::recovered}));
+        QVERIFY(it.reaches(1, Step::recovered));
+        QVERIFY(it.reaches(2, Step::recovered));
+        QCOMPARE(it.steps(1),
+                 std::vector({Step::detected, Step::replacing, Step::catching_up, Step::recovered}));
         QVERIFY(it.watch.wait_for([&] { return it.watch.cluster.recoveries.empty(); }));
         QCOMPARE(it.watch.brokers[1].address, address);
-        QVERIFY(!it.watch.brokers[2].frozen && it.steps(3).empty());
+        QVERIFY(!it.watch.brokers[2].frozen);
+        VERIFY_EMPTY(it.steps(3));
         QCOMPARE(it.watch.faults.size(), std::size_t{2});
         QCOMPARE(it.watch.brokers[3].state, api::NodeState::offline);
     }
@@ -67,23 +71,25 @@ private slots:
         const std::int32_t leader = it.partition().leader;
         QVERIFY(it.does(api::LoseVolume{leader}));
         QVERIFY(!std::filesystem::exists(it.watch.cluster.data_dir + "/broker-" + std::to_string(leader)));
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}) && it.reaches(leader, Step::recovered));
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
+        QVERIFY(it.reaches(leader, Step::recovered));
         for (const std::int32_t other : {1, 2, 3})
             if (other != leader) QVERIFY(it.does(api::StopNode{broker(other)}));
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
-        QVERIFY(is<api::RecordsResponse>(it.watch.ask(scan)));
+        VERIFY_HOLDS(it.watch.ask(scan), api::RecordsResponse);
         QCOMPARE(it.watch.records.size(), std::size_t{10});
         QCOMPARE(it.partition().lost.committed, 0);
     }
     void losing_the_only_replica_reports_its_records_as_lost() {
         Cluster it(1);
         const std::int32_t leader = it.partition().leader;
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}) && it.does(api::LoseVolume{leader}));
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
+        QVERIFY(it.does(api::LoseVolume{leader}));
         QVERIFY(it.reaches(leader, Step::recovered));
         QVERIFY(it.watch.wait_for([&] { return it.partition().lost.committed == 10; }));
-        QVERIFY(is<api::ProduceResponse>(it.watch.ask(record("orders", "k", "v"))));
+        VERIFY_HOLDS(it.watch.ask(record("orders", "k", "v")), api::ProduceResponse);
     }
     void a_waiting_recovery_ends_when_the_user_starts_the_broker_or_switches_it_off() {
         Cluster it;
@@ -91,24 +97,33 @@ private slots:
             return it.watch.wait_for([&] { return it.watch.cluster.recoveries.size() == count; });
         };
         QVERIFY(!it.does(api::SetAutomaticRecovery{true, -1}));
-        QVERIFY(it.does(api::KillNode{broker(1)}) && it.does(api::KillNode{broker(2)}));
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, api::max_recovery_delay_ms}) && waiting(2));
-        QVERIFY(it.does(api::StartNode{broker(1)}) && waiting(1));
-        QVERIFY(it.does(api::SetAutomaticRecovery{false, {}}) && waiting(0));
-        QVERIFY(it.steps(2) == std::vector{Step::detected});
+        QVERIFY(it.does(api::KillNode{broker(1)}));
+        QVERIFY(it.does(api::KillNode{broker(2)}));
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, api::max_recovery_delay_ms}));
+        QVERIFY(waiting(2));
+        QVERIFY(it.does(api::StartNode{broker(1)}));
+        QVERIFY(waiting(1));
+        QVERIFY(it.does(api::SetAutomaticRecovery{false, {}}));
+        QVERIFY(waiting(0));
+        QCOMPARE(it.steps(2), std::vector{Step::detected});
     }
     void a_broker_is_not_replaced_while_its_az_has_no_power() {
         Cluster it;
-        QVERIFY(it.does(api::KillNode{broker(1)}) && it.does(api::LosePower{"a"}));
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}) && it.reaches(1, Step::detected));
-        QVERIFY(it.steps(1) == std::vector{Step::detected});
+        QVERIFY(it.does(api::KillNode{broker(1)}));
+        QVERIFY(it.does(api::LosePower{"a"}));
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
+        QVERIFY(it.reaches(1, Step::detected));
+        QCOMPARE(it.steps(1), std::vector{Step::detected});
     }
     void a_broker_is_not_replaced_while_its_az_is_cut_off() {
         Cluster it;
-        QVERIFY(it.does(api::CutAz{"a"}) && it.does(api::KillNode{broker(1)}));
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}) && it.reaches(1, Step::detected));
-        QVERIFY(it.steps(1) == std::vector{Step::detected});
-        QVERIFY(it.does(api::HealAz{"a"}) && it.reaches(1, Step::recovered));
+        QVERIFY(it.does(api::CutAz{"a"}));
+        QVERIFY(it.does(api::KillNode{broker(1)}));
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
+        QVERIFY(it.reaches(1, Step::detected));
+        QCOMPARE(it.steps(1), std::vector{Step::detected});
+        QVERIFY(it.does(api::HealAz{"a"}));
+        QVERIFY(it.reaches(1, Step::recovered));
     }
     void a_replacement_that_cannot_start_reports_why() {
         Cluster it;
@@ -116,10 +131,11 @@ private slots:
         QVERIFY(it.does(api::KillNode{broker(1)}));
         net::Loop loop("other");
         const auto other_program = net::PortForwarder::open(loop, address.port, {}, {.host = address.host});
-        QVERIFY(other_program.has_value());
-        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}) && it.reaches(1, Step::failed));
+        QVERIFY(other_program);
+        QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
+        QVERIFY(it.reaches(1, Step::failed));
         QVERIFY(it.watch.wait_for([&] { return it.watch.cluster.recoveries.at(0).step == Step::failed; }));
-        QVERIFY(it.watch.cluster.recoveries.at(0).failure.find("another program") != std::string::npos);
+        VERIFY_CONTAINS(it.watch.cluster.recoveries.at(0).failure, "another program");
     }
 };
 

@@ -3,8 +3,8 @@
 #include "api/commands/lifecycle_commands.h"
 #include "engine/local/watcher.h"
 #include "kafka/storage/disk/fault_disk.h"
-#include "platform/posix_disk.h"
 #include "kafka/storage/tiered/tier_checkpoint.h"
+#include "platform/posix_disk.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/offline_logs.h"
@@ -70,7 +70,7 @@ private slots:
         api::CreateTopic topic = cluster_test::topic("orders", 1);
         topic.configs = {
             {"remote.storage.enable", "true"}, {"local.retention.bytes", "1"}, {"segment.bytes", "1048576"}};
-        QVERIFY(watcher.ask(topic).is<api::Done>());
+        VERIFY_HOLDS(watcher.ask(topic), api::Done);
         for (int n = 0; n < 7; ++n)
             watcher.ask(cluster_test::record("orders", "confidential", std::string(300'000, 'v').c_str()));
         QVERIFY(watcher.wait_for([&] {
@@ -88,26 +88,26 @@ private slots:
     void an_export_restores_every_byte_and_can_be_repeated() {
         for (int round = 0; round < 2; ++round) {
             write_kafka_export(data_).value();
-            QVERIFY(content_of_logs(replica_) == remote_part_ + local_part_);
+            QCOMPARE(content_of_logs(replica_), remote_part_ + local_part_);
             QVERIFY(!fs::exists(replica_ / "remote-tier-checkpoint"));
         }
     }
     void an_export_without_room_names_the_space_that_it_needs() {
         storage::FaultDisk full(disk_);
         full.set(data_, {.full = true});
-        QVERIFY(fails_with(restore_remote_segments(full, data_, {}), "need 2 MiB"));
+        VERIFY_FAILS_WITH(restore_remote_segments(full, data_, {}), "need 2 MiB");
     }
     void an_export_names_a_damaged_segment_and_changes_nothing() {
         const fs::path last = *logs_below(remote_).rbegin();
         fs::resize_file(last, 400'000);
-        QVERIFY(fails_with(write_kafka_export(data_), last));
-        QVERIFY(content_of_logs(replica_) == local_part_);
+        VERIFY_FAILS_WITH(write_kafka_export(data_), last);
+        QCOMPARE(content_of_logs(replica_), local_part_);
         QVERIFY(!fs::exists(data_ / kafka_export_folder));
     }
     void an_export_refuses_a_gap() {
         for (const fs::path& log : logs_below(data_))
             if (log.native().find("__remote_log_metadata") != std::string::npos) fs::resize_file(log, 0);
-        QVERIFY(fails_with(write_kafka_export(data_), "neither tier"));
+        VERIFY_FAILS_WITH(write_kafka_export(data_), "neither tier");
     }
     void only_the_valid_part_of_a_segment_is_downloaded() {
         const auto cache = OfflineLogs(disk_, data_).read_remote_metadata(newest_image(disk_, data_));
@@ -117,8 +117,8 @@ private slots:
                          {data_ / "part"}, {})
             .value();
         QVERIFY(fs::exists(data_ / "part/00000000000000000001.index"));
-        QVERIFY(content_of_logs(data_ / "part") ==
-                remote_part_.substr(local_part_.size(), local_part_.size()));
+        QCOMPARE(content_of_logs(data_ / "part"),
+                 remote_part_.substr(local_part_.size(), local_part_.size()));
     }
 
     void remote_segments_are_encrypted_re_encrypted_and_decrypted() {
@@ -126,13 +126,13 @@ private slots:
         QCOMPARE(content_of_logs(remote_).find("confidential"), std::string::npos);
         QVERIFY(keys_.change_key({api::KeyAction::rotate}));
         QCOMPARE(remote_segments_by_key(data_).value().at(1), 2);
-        QVERIFY(fails_with(check_key_unused_remotely(data_, 1), "Re-encrypt"));
+        VERIFY_FAILS_WITH(check_key_unused_remotely(data_, 1), "Re-encrypt");
         keys_.change_key({api::KeyAction::re_encrypt}).value();
         QCOMPARE(remote_segments_by_key(data_).value().at(2), 2);
         QVERIFY(!check_key_unused_remotely(data_, 2));
         keys_.change_key({api::KeyAction::schedule_deletion, 1, 7}).value();
         decrypt_cluster(data_, keys_).value();
-        QVERIFY(content_of_logs(remote_) == remote_part_);
+        QCOMPARE(content_of_logs(remote_), remote_part_);
         QVERIFY(!fs::exists(data_ / oldest_remote_key_file));
     }
     void an_encrypted_tier_checkpoint_can_be_read_back() {
@@ -143,29 +143,33 @@ private slots:
     }
     void keys_are_kept_while_the_store_is_unavailable_or_has_a_forged_object() {
         fs::rename(remote_, data_ / "away");
-        QVERIFY(fails_with(keys_.open_and_encrypt(), "unavailable") && !keys_.is_encrypted());
+        VERIFY_FAILS_WITH(keys_.open_and_encrypt(), "unavailable");
+        QVERIFY(!keys_.is_encrypted());
         fs::rename(data_ / "away", remote_);
         keys_.open_and_encrypt().value();
         QVERIFY(platform::write_new_file(disk_, *logs_below(remote_).begin(), base::as_bytes(local_part_)));
-        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "is not encrypted"));
-        QVERIFY(fails_with(decrypt_cluster(data_, keys_), "is not encrypted"));
+        VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "is not encrypted");
+        VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), "is not encrypted");
         fs::remove_all(remote_);
-        QVERIFY(fails_with(decrypt_cluster(data_, keys_), "unavailable") && keys_.is_encrypted());
+        VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), "unavailable");
+        QVERIFY(keys_.is_encrypted());
     }
     void the_encryption_does_not_change_while_a_segment_is_missing() {
         const fs::path segment = *logs_below(remote_).begin(), backup = data_ / "backup";
         fs::rename(segment, backup);
-        QVERIFY(fails_with(keys_.open_and_encrypt(), segment) && !keys_.is_encrypted());
+        VERIFY_FAILS_WITH(keys_.open_and_encrypt(), segment);
+        QVERIFY(!keys_.is_encrypted());
         fs::rename(backup, segment);
         keys_.open_and_encrypt().value();
         fs::rename(segment, backup);
         QVERIFY(keys_.change_key({api::KeyAction::rotate}));
-        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "orders -p 0 --offset 3"));
+        VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "orders -p 0 --offset 3");
         QVERIFY(!check_key_unused_remotely(data_, 1));
-        QVERIFY(fails_with(decrypt_cluster(data_, keys_), segment) && keys_.is_encrypted());
+        VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), segment);
+        QVERIFY(keys_.is_encrypted());
         fs::rename(backup, segment);
         decrypt_cluster(data_, keys_).value();
-        QVERIFY(content_of_logs(remote_) == remote_part_);
+        QCOMPARE(content_of_logs(remote_), remote_part_);
     }
     void an_interrupted_decryption_keeps_the_keys_while_a_segment_is_missing() {
         const fs::path segment = *logs_below(remote_).begin(), backup = data_ / "backup";
@@ -175,16 +179,17 @@ private slots:
             return base::Result<>();
         }));
         fs::rename(segment, backup);
-        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "interrupted"));
-        QVERIFY(fails_with(decrypt_cluster(data_, keys_), segment) && keys_.is_encrypted());
+        VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "interrupted");
+        VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), segment);
+        QVERIFY(keys_.is_encrypted());
         fs::rename(backup, segment);
         decrypt_cluster(data_, keys_).value();
-        QVERIFY(content_of_logs(remote_) == remote_part_);
+        QCOMPARE(content_of_logs(remote_), remote_part_);
     }
     void an_export_does_not_need_the_tier_checkpoint() {
         QVERIFY(fs::remove(replica_ / storage::tier_checkpoint_file));
         write_kafka_export(data_).value();
-        QVERIFY(content_of_logs(replica_) == remote_part_ + local_part_);
+        QCOMPARE(content_of_logs(replica_), remote_part_ + local_part_);
     }
     void a_missing_segment_whose_records_are_deleted_does_not_prevent_encryption() {
         fs::remove(*logs_below(remote_).begin());
@@ -192,7 +197,7 @@ private slots:
             const std::string text =
                 storage::encode_offsets({{{"orders", base::PartitionIndex(0)}, Offset(log_start)}});
             QVERIFY(platform::replace_file(disk_, data_ / "broker-1" / storage::log_start_checkpoint,
-                                          base::as_bytes(text), false));
+                                           base::as_bytes(text), false));
             QCOMPARE(keys_.open_and_encrypt().has_value(), log_start == 3);
         }
     }
@@ -202,14 +207,14 @@ private slots:
         QVERIFY(open_remote_store(spec, nullptr).value()->list({}, {}));
         fs::remove_all(root_ / "disk");
         probe_remote_store(spec, {}).value();
-        QVERIFY(fails_with(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable"));
+        VERIFY_FAILS_WITH(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable");
     }
 
     void a_restart_does_not_recreate_the_default_store() {
         const RemoteStoreSpec spec{{}, data_, base::Uuid::metadata_topic()};
         QVERIFY(open_remote_store(spec, nullptr).value()->list({}, {}));
         fs::remove_all(remote_root_of(spec));
-        QVERIFY(fails_with(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable"));
+        VERIFY_FAILS_WITH(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable");
     }
 };
 

@@ -48,7 +48,7 @@ private slots:
             remote.session.submit(api::ScanRecords{.topic = "orders", .start = api::LiveTail{}});
             for (const char* value : {R"({"n":1})", R"({"n":2})"})
                 remote.watch.ask(record("orders", "k", value));
-            QVERIFY(is<api::Done>(remote.watch.ask(api::KillNode{{api::NodeKind::broker, 3}})));
+            VERIFY_HOLDS(remote.watch.ask(api::KillNode{{api::NodeKind::broker, 3}}), api::Done);
             QVERIFY(remote.watch.wait_for(
                 [&] { return remote.watch.brokers[3].state == api::NodeState::offline; }));
         }
@@ -56,30 +56,31 @@ private slots:
         const auto filter = std::make_shared<serde::Filter>(std::get<0>(serde::Filter::parse("$.n > 1")));
         remote.watch.ask(api::ScanRecords{.topic = "orders", .start = api::FromOldest{}, .where = filter});
         QCOMPARE(remote.watch.records.size(), 1U);
-        QVERIFY(remote.watch.cluster.capabilities.served && remote.watch.faults.size() == 1 &&
-                !remote.watch.events.empty());
-        QVERIFY(host.watch.wait_for([&] { return host.watch.faults.size() == 1; }) &&
-                host.watch.records.empty());
+        QVERIFY(remote.watch.cluster.capabilities.served);
+        QCOMPARE(remote.watch.faults.size(), 1);
+        QVERIFY(!remote.watch.events.empty());
+        QVERIFY(host.watch.wait_for([&] { return host.watch.faults.size() == 1; }));
+        VERIFY_EMPTY(host.watch.records);
 
-        QVERIFY(is<api::Done>(remote.watch.ask(api::StopCluster{})));
-        QVERIFY(is<api::Failed>(remote.watch.ask(topic("late", 1))));
+        VERIFY_HOLDS(remote.watch.ask(api::StopCluster{}), api::Done);
+        VERIFY_HOLDS(remote.watch.ask(topic("late", 1)), api::Failed);
         host.watch.ask(api::StartCluster{});
         QVERIFY(remote.watch.wait_for_state(api::ClusterState::running));
     }
 
     void a_remote_filter_decodes_what_a_load_generator_wrote_with_a_schema() {
         HostCluster host;
-        QVERIFY(is<api::Done>(host.watch.ask(api::EnableSchemaRegistry{})));
+        VERIFY_HOLDS(host.watch.ask(api::EnableSchemaRegistry{}), api::Done);
         const std::string schema = R"({"type":"enum","name":"State","symbols":["PAID"]})";
-        QVERIFY(is<api::RegisteredSchemaResponse>(
-            host.watch.ask(api::RegisterSchema{"states", {.text = schema}})));
+        VERIFY_HOLDS(host.watch.ask(api::RegisterSchema{"states", {.text = schema}}),
+                     api::RegisteredSchemaResponse);
         RemoteSession remote(host.folder);
         const auto start = [&](const char* subject) {
             return remote.watch.ask(api::StartLoadGenerators{
                 "writer", api::ProducerPlan{.topic = "orders", .value_subject = subject}});
         };
-        QVERIFY(is<api::Failed>(start("missing")));
-        QVERIFY(is<api::Done>(start("states")));
+        VERIFY_HOLDS(start("missing"), api::Failed);
+        VERIFY_HOLDS(start("states"), api::Done);
         const auto filter =
             std::make_shared<serde::Filter>(std::get<0>(serde::Filter::parse("$ == \"PAID\"")));
         remote.session.submit(api::ScanRecords{
@@ -108,7 +109,7 @@ private slots:
         host->watch.ask(api::StopCluster{});
         host.reset();
         QVERIFY(remote.watch.wait_for([&] { return !remote.watch.cluster.failure.empty(); }));
-        QVERIFY(remote.watch.cluster.watch.warnings.empty());
+        VERIFY_EMPTY(remote.watch.cluster.watch.warnings);
     }
 
     void a_produce_is_traced_to_both_followers_and_their_log_files() {
@@ -116,12 +117,14 @@ private slots:
         host.watch.ask(api::StartCapture{1, {.nodes = true}, 60'000});
         for (int i = 0; i < 5; ++i) host.watch.ask(record("orders", "k", "v"));
         const auto produces = host.watch.ask(api::ReadWire{.api = 0}).get<api::WireResponse>().exchanges;
-        QVERIFY(produces.size() >= 4);
+        QCOMPARE_GE(produces.size(), 4);
         const auto trace =
             host.watch.ask(api::FollowExchange{produces.end()[-2].number}).get<api::WireResponse>().exchanges;
         QCOMPARE(trace.size(), 5U);
-        QVERIFY(trace[1].of_node && trace[1].from == trace[2].from && trace[3].from == trace[4].from &&
-                trace[1].from != trace[3].from);
+        QVERIFY(trace[1].of_node);
+        QCOMPARE(trace[1].from, trace[2].from);
+        QCOMPARE(trace[3].from, trace[4].from);
+        QCOMPARE_NE(trace[1].from, trace[3].from);
         for (const std::int32_t broker : {1, 2, 3}) {
             const auto files =
                 host.watch.ask(api::ReadLogFiles{"orders", 0, broker}).get<api::LogFilesResponse>();

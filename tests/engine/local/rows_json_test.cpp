@@ -18,7 +18,7 @@ private slots:
     void an_enum_out_of_range_is_printed_as_unknown() {
         const api::Event event{5, api::ClusterStateChanged{static_cast<api::ClusterState>(100), {}}};
         const std::string json = boost::json::serialize(local::event_json(event));
-        QVERIFY(json.find("unknown") != std::string::npos);
+        VERIFY_CONTAINS(json, "unknown");
     }
 };
 

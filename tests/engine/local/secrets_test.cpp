@@ -116,7 +116,7 @@ private slots:
             QVERIFY2((status.st_mode & 0077U) == 0, entry.path().c_str());
             files += entry.is_regular_file() ? 1 : 0;
         }
-        QVERIFY(files >= 7);
+        QCOMPARE_GE(files, 7);
     }
 
     void the_ca_is_stable_across_restarts() {
@@ -142,10 +142,10 @@ private slots:
 
         QVERIFY(fixture.secrets.node("broker-1", {"127.10.1.2"}));
         const auto second = certificate_info(files->certificates);
-        QVERIFY(second.serial != first.serial);
+        QCOMPARE_NE(second.serial, first.serial);
         fixture.clock.advance(500 * day); // Less than a third of the two-year validity is left.
         QVERIFY(fixture.secrets.node("broker-1", {"127.10.1.2"}));
-        QVERIFY(certificate_info(files->certificates).serial != second.serial);
+        QCOMPARE_NE(certificate_info(files->certificates).serial, second.serial);
         QCOMPARE(fixture.secrets.nodes()->count("broker-1"), 1U);
     }
 
@@ -164,7 +164,7 @@ private slots:
         fs::permissions(fixture.secrets.folder() / "ca.key", fs::perms::group_read, fs::perm_options::add);
         const auto refused = fixture.secrets.prepare();
         QVERIFY(!refused);
-        QVERIFY(QString::fromStdString(refused.error().detail).contains("chmod 600"));
+        VERIFY_CONTAINS(QString::fromStdString(refused.error().detail), "chmod 600");
         QVERIFY(!fixture.secrets.node("broker-1", names));
     }
 
@@ -202,7 +202,7 @@ private slots:
         QVERIFY(after);
         QCOMPARE(certificate_info(after->certificates).issuer, "CN=Acme");
         QCOMPARE(text_in(fixture.secrets.trusted()), imported->certificates);
-        QVERIFY(fixture.secrets.issued()->empty());
+        VERIFY_EMPTY(*fixture.secrets.issued());
         const auto refused = fixture.secrets.import_authority(fixture.client("CN=app"));
         QVERIFY(!refused); // A client certificate is not a CA.
         QCOMPARE(text_in(fixture.secrets.authority()), imported->certificates);
@@ -224,11 +224,12 @@ private slots:
         QVERIFY(fixture.secrets.import_server_certificate("broker-1", *imported, root->certificates));
         const auto served = fixture.secrets.server_certificate("broker-1", names),
                    own = fixture.secrets.node("broker-1", names);
-        QVERIFY(served && own);
+        QVERIFY(served);
+        QVERIFY(own);
         QCOMPARE(certificate_info(served->certificates).subject, "CN=kafka.acme.example");
         QCOMPARE(certificate_info(own->certificates).subject, "CN=broker-1");
-        QVERIFY(text_in(fixture.secrets.trusted()).ends_with(root->certificates));
-        QVERIFY(text_in(fixture.secrets.authority()) != root->certificates);
+        VERIFY_ENDS_WITH(text_in(fixture.secrets.trusted()), root->certificates);
+        QCOMPARE_NE(text_in(fixture.secrets.authority()), root->certificates);
         fixture.clock.advance(100 * day);
         QVERIFY(fixture.secrets.server_certificate("broker-1",
                                                    names)); // The broker starts even though it has expired.

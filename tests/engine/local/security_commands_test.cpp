@@ -40,7 +40,7 @@ private slots:
     void an_added_user_can_log_in_only_with_its_password() {
         local::EmbeddedCluster session(*api::preset("single"), in_folder("users"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         api::SetUser alice;
         alice.name = "alice";
         alice.password = "wrong horse";
@@ -53,9 +53,9 @@ private slots:
         plan.plaintext = false;
         plan.scram = plan.in_cluster_tls = true;
         QCOMPARE(failure_message(watch.ask(api::SwitchListeners{plan})), std::string());
-        QVERIFY(watch.cluster.security.plan == plan);
+        QCOMPARE(watch.cluster.security.plan, plan);
         const auto users = watch.ask(api::DescribeUsers{});
-        QVERIFY(is<api::UsersResponse>(users));
+        VERIFY_HOLDS(users, api::UsersResponse);
         QCOMPARE(users.get<api::UsersResponse>().users.size(), std::size_t{1});
         api::TryConnection attempt;
         attempt.listener = api::ListenerKind::scram;
@@ -63,7 +63,7 @@ private slots:
         attempt.password = "correct horse";
         QCOMPARE(failure_message(watch.ask(attempt)), std::string());
         attempt.password = "wrong horse";
-        QVERIFY(is<api::Failed>(watch.ask(attempt)));
+        VERIFY_HOLDS(watch.ask(attempt), api::Failed);
         QVERIFY(watch.wait_for([&] {
             return std::ranges::any_of(watch.events, [](const api::Event& event) {
                 const auto* refused = std::get_if<api::AccessRefused>(&event.body);
@@ -71,12 +71,12 @@ private slots:
             });
         }));
         QCOMPARE(failure_message(watch.ask(api::RemoveUser{"alice"})), std::string());
-        QVERIFY(watch.ask(api::DescribeUsers{}).get<api::UsersResponse>().users.empty());
+        VERIFY_EMPTY(watch.ask(api::DescribeUsers{}).get<api::UsersResponse>().users);
     }
     void check_access_follows_the_current_acls() {
         local::EmbeddedCluster session(*api::preset("single"), in_folder("rules"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         const api::Acl rule{orders_topic, "User:alice", "*", api::Operation::write, true};
         const auto check = [&](const char* principal) {
             const auto response = watch.ask(api::CheckAccess{
@@ -85,16 +85,16 @@ private slots:
                                                      : api::AccessVerdict();
         };
         QVERIFY(check("User:bob").allowed);
-        QVERIFY(check("User:bob").reason == api::AccessReason::no_acl);
+        QCOMPARE(check("User:bob").reason, api::AccessReason::no_acl);
         QCOMPARE(failure_message(watch.ask(api::AddAcls{{rule}})), std::string());
         const auto described = watch.ask(api::DescribeAcls{});
-        QVERIFY(is<api::AclsResponse>(described) &&
-                described.get<api::AclsResponse>().acls == std::vector{rule});
+        VERIFY_HOLDS(described, api::AclsResponse);
+        QCOMPARE(described.get<api::AclsResponse>().acls, std::vector{rule});
         QVERIFY(!check("User:bob").allowed);
         QVERIFY(check("User:alice").allowed);
-        QVERIFY(check("User:alice").decided == rule);
+        QCOMPARE(check("User:alice").decided, rule);
         QCOMPARE(failure_message(watch.ask(api::RemoveAcls{{rule}})), std::string());
-        QVERIFY(watch.ask(api::DescribeAcls{}).get<api::AclsResponse>().acls.empty());
+        VERIFY_EMPTY(watch.ask(api::DescribeAcls{}).get<api::AclsResponse>().acls);
     }
     void a_certificate_is_written_listed_and_refused_once_revoked() {
         api::ClusterLayout layout = *api::preset("single");
@@ -102,7 +102,7 @@ private slots:
         layout.listeners.certificate = api::ClientCertificate::required;
         local::EmbeddedCluster session(layout, in_folder("certificates"));
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         api::IssueCertificate issue;
         issue.subject = "CN=app";
         issue.folder = dir_.filePath(QStringLiteral("app")).toStdString();
@@ -111,12 +111,13 @@ private slots:
         for (const std::string& name : written.get<api::FilesResponse>().files)
             QVERIFY(QFileInfo::exists(QString::fromStdString(issue.folder + "/" + name)));
         const auto all = watch.ask(api::DescribeCertificates{}).get<api::CertificatesResponse>();
-        QVERIFY(all.authority && !all.brokers.empty());
+        QVERIFY(all.authority);
+        QVERIFY(!all.brokers.empty());
         QCOMPARE(all.issued.size(), std::size_t{1});
         QCOMPARE(all.issued[0].principal, std::string("User:CN=app"));
         api::TryConnection attempt;
         attempt.listener = api::ListenerKind::tls;
-        QVERIFY(is<api::Failed>(watch.ask(attempt))); // No client certificate.
+        VERIFY_HOLDS(watch.ask(attempt), api::Failed); // No client certificate.
         attempt.certificate = issue.folder + "/app.pem";
         QCOMPARE(failure_message(watch.ask(attempt)), std::string());
         QCOMPARE(failure_message(watch.ask(api::RevokeCertificate{all.issued[0].serial})), std::string());

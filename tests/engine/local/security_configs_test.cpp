@@ -38,7 +38,7 @@ private slots:
                             .in_cluster_tls = true};
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         auto configs = described_configs(watch);
         QCOMPARE(configs["authorizer.class.name"], "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         QCOMPARE(configs["allow.everyone.if.no.acl.found"], "true");
@@ -52,14 +52,14 @@ private slots:
         // An unsupported mechanism is accepted, but no listener offers it.
         const api::AlterConfig change{{api::ConfigResource::broker, "1"},
                                       {{"sasl.enabled.mechanisms", "GSSAPI,PLAIN"}}};
-        QVERIFY(is<api::Done>(watch.ask(change)));
+        VERIFY_HOLDS(watch.ask(change), api::Done);
         QTRY_COMPARE(described_configs(watch)["listener.name.sasl_ssl.sasl.enabled.mechanisms"], "PLAIN");
     }
 
     void deny_by_default_reaches_the_brokers_and_the_cluster_row() {
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         const auto alice_may_write = [&] {
             const api::AccessQuery query{"User:alice", "127.0.0.1", api::Operation::write, {.name = "*"}};
             return watch.ask(api::CheckAccess{{query}}).get<api::AccessResponse>().verdicts.at(0).allowed;
@@ -67,12 +67,12 @@ private slots:
         QVERIFY(alice_may_write());
         const api::AlterConfig deny{{api::ConfigResource::all_brokers, ""},
                                     {{"allow.everyone.if.no.acl.found", "false"}}};
-        QVERIFY(is<api::Done>(watch.ask(deny)));
+        VERIFY_HOLDS(watch.ask(deny), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.cluster.security.open_without_acl; }));
         QCOMPARE(described_configs(watch)["allow.everyone.if.no.acl.found"], "false");
         QVERIFY(!alice_may_write());
-        QVERIFY(is<api::Done>(watch.ask(topic("orders", 1)))); // The window's own client is not locked out.
-        QVERIFY(is<api::Done>(watch.ask(api::StopCluster{})));
+        VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The window's own client is not locked out.
+        VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.open_without_acl);
     }
 };

@@ -54,7 +54,7 @@ private slots:
             api::ClusterLayout layout = *api::preset("ha");
             layout.tiered_storage = store;
             layout.enforce_volume_size = true;
-            QVERIFY(local::parse_document(local::print_document(layout)).value() == layout);
+            QCOMPARE(local::parse_document(local::print_document(layout)).value(), layout);
         }
     }
     void an_invalid_store_names_its_key() {
@@ -71,16 +71,15 @@ private slots:
         QVERIFY(!layout_with("")->tiered_storage);
         for (const std::string yaml : {"broker_config: {remote.log.storage.system.enable: true}",
                                        "topics: [{name: t, config: {remote.storage.enable: true}}]"}) {
-            QVERIFY(layout_with(yaml).value().tiered_storage == api::RemoteStoreConfig());
+            QCOMPARE(layout_with(yaml).value().tiered_storage, api::RemoteStoreConfig());
             QVERIFY(!layout_with(yaml + "\ntiered_storage: false"));
         }
     }
     void a_clone_does_not_use_the_originals_store() {
         api::ResourcesResponse dump;
         dump.layout = layout_with("tiered_storage: {location: 's3://b'}").value();
-        QVERIFY(api::document_of(dump, "copy").document.layout->tiered_storage ==
-                dump.layout->tiered_storage);
-        QVERIFY(api::clone_of(dump, "copy").document.layout->tiered_storage == api::RemoteStoreConfig());
+        QCOMPARE(api::document_of(dump, "copy").document.layout->tiered_storage, dump.layout->tiered_storage);
+        QCOMPARE(api::clone_of(dump, "copy").document.layout->tiered_storage, api::RemoteStoreConfig());
     }
     void a_damaged_segment_is_a_problem_that_names_it() {
         api::RowStore rows;
@@ -89,7 +88,7 @@ private slots:
         const auto problems = api::problems_of(rows);
         const auto found =
             std::ranges::find(problems, api::ProblemKind::remote_segment_damaged, &api::Problem::kind);
-        QVERIFY(found != problems.end());
+        QCOMPARE_NE(found, problems.end());
         QCOMPARE(found->detail, "0.log is missing");
         QCOMPARE(found->partitions.named.at(0).partition, 2);
     }
@@ -103,25 +102,25 @@ private slots:
             return error_of(watcher.ask(api::EnableTieredStorage{{.location = store}}));
         };
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
-        QVERIFY(watcher.ask(api::SetRemoteStore{api::RemoteStoreState::slow}).is<api::Failed>());
-        QVERIFY(enable(path("shop.data/nodes.json/unwritable")) != "");
+        VERIFY_HOLDS(watcher.ask(api::SetRemoteStore{api::RemoteStoreState::slow}), api::Failed);
+        QCOMPARE_NE(enable(path("shop.data/nodes.json/unwritable")), "");
         QVERIFY(!watcher.cluster.layout.tiered_storage);
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
         QCOMPARE(enable(path("store")), "");
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
         QVERIFY(offload_first_segment(watcher));
-        QVERIFY(enable(path("other")).find("stop the cluster") != std::string::npos);
+        VERIFY_CONTAINS(enable(path("other")), "stop the cluster");
         check_segments_under_faults(watcher);
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
-        QVERIFY(enable(path("other")).find("left behind") != std::string::npos);
+        VERIFY_CONTAINS(enable(path("other")), "left behind");
 
         fs::copy(path("shop.data"), path("backup.data"), fs::copy_options::recursive);
         QVERIFY(local::check_remote_objects_reachable(path("shop.data"))); // This advances the generation.
 
         // A copy of the folder has no approval, so deleting it spares the original's segments.
         fs::copy(path("shop.data"), path("copy.data"), fs::copy_options::recursive);
-        QVERIFY(local::delete_cluster_files({}, path("copy.data")).value() ==
-                std::vector<std::string>{"remote-segments-not-deleted.txt"});
+        QCOMPARE(local::delete_cluster_files({}, path("copy.data")).value(),
+                 std::vector<std::string>{"remote-segments-not-deleted.txt"});
         check_approved_copy(watcher.cluster.layout);
         QVERIFY(!fs::is_empty(path("store") / watcher.cluster.cluster_id));
 
@@ -135,7 +134,7 @@ private slots:
         // A moved folder takes the store over.
         local::ApprovalStore().grant(
             local::remote_store_approval(path("moved.data"), {.location = path("store")}));
-        QVERIFY(local::delete_cluster_files({}, path("moved.data")).value().empty());
+        VERIFY_EMPTY(local::delete_cluster_files({}, path("moved.data")).value());
         QVERIFY(fs::is_empty(path("store")));
     }
 
@@ -151,11 +150,11 @@ private:
                 local::remote_store_approval(options.data_dir, *layout.tiered_storage));
             local::EmbeddedCluster copy(layout, options);
             const std::string error = error_of(Watcher(copy).ask(api::StartCluster{}));
-            QVERIFY2(error.find("same cluster ID") != std::string::npos, error.c_str());
+            VERIFY_CONTAINS(error, "same cluster ID");
         }
         QVERIFY(!local::check_remote_objects_reachable(options.data_dir));
         QVERIFY(local::remote_segments_by_key(options.data_dir));
-        QVERIFY(local::delete_cluster_files({}, options.data_dir).value().empty());
+        VERIFY_EMPTY(local::delete_cluster_files({}, options.data_dir).value());
     }
     static void check_segments_under_faults(Watcher& watcher) {
         api::LogFilesResponse files;
@@ -168,12 +167,14 @@ private:
         (void)watcher.ask(api::SetRemoteStore{api::RemoteStoreState::unavailable});
         QCOMPARE(watcher.faults.size(), 1U);
         QVERIFY(QTest::qWaitFor([&] { return lists_remote_segment(); }, 30'000));
-        QVERIFY(files.batches.empty() && !files.remote_error.empty());
+        VERIFY_EMPTY(files.batches);
+        QVERIFY(!files.remote_error.empty());
         QCOMPARE(error_of(watcher.ask(api::LiftFault{watcher.faults.begin()->first})), "");
-        QVERIFY(watcher.faults.empty());
+        VERIFY_EMPTY(watcher.faults);
         QVERIFY(QTest::qWaitFor([&] { return lists_remote_segment(); }, 30'000));
         QCOMPARE(files.remote_error, "");
-        QVERIFY(files.batches.size() == 1 && files.batches[0].crc_matches);
+        QCOMPARE(files.batches.size(), 1);
+        QVERIFY(files.batches[0].crc_matches);
         QVERIFY(fs::exists(files.segments.front().remote_location));
     }
 };

@@ -13,11 +13,11 @@ private slots:
         api::ClusterLayout layout = *api::preset("ha");
         local::use_timings(local::Timings::kafka, layout);
         auto settings = local::node_settings(layout);
-        for (const auto& [key, value] : local::fast_timings()) QVERIFY(settings[std::string(key)] != value);
+        for (const auto& [key, value] : local::fast_timings()) QCOMPARE_NE(settings[std::string(key)], value);
         QCOMPARE(settings["group.initial.rebalance.delay.ms"], std::string("3000"));
         QCOMPARE(settings["broker.session.timeout.ms"], std::string("9000"));
         QCOMPARE(settings["connection.failed.authentication.delay.ms"], std::string("100"));
-        QVERIFY(local::parse_document(local::print_document(layout)).has_value());
+        QVERIFY(local::parse_document(local::print_document(layout)));
     }
 
     void fast_timings_undo_kafka_timings_and_keep_user_overrides() {

@@ -17,10 +17,10 @@ private slots:
         layout.broker_config["offsets.topic.num.partitions"] = "1";
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
-        QVERIFY(is<api::Done>(watch.ask(api::StartCluster{})));
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         api::CreateTopic orders = topic("orders", 3);
         orders.configs["max.message.bytes"] = "500000";
-        QVERIFY(is<api::Done>(watch.ask(orders)));
+        VERIFY_HOLDS(watch.ask(orders), api::Done);
         watch.ask(api::StartLoadGenerators{
             "shop", api::ProducerPlan{.topic = "orders", .acks = 1, .delivery = api::Delivery::plain}});
         watch.ask(api::StartLoadGenerators{
@@ -41,7 +41,8 @@ private slots:
         QCOMPARE(clients["shop"].acks, 1);
         QCOMPARE(clients["large"].last_error, "MESSAGE_TOO_LARGE");
         QCOMPARE(clients["large"].records_rate, 0.0);
-        QVERIFY(!clients["reader"].produced && clients["reader"].records_rate > 0);
+        QVERIFY(!clients["reader"].produced);
+        QCOMPARE_GT(clients["reader"].records_rate, 0);
         QCOMPARE(clients["reader"].topic, "orders");
         QCOMPARE(clients["reader"].groups.front(), "billing");
     }

@@ -101,7 +101,7 @@ private slots:
             [](Creation& acl) { acl.resource_type = 4; }, // The cluster resource has a fixed name.
         };
         for (const auto mistake : mistakes) QCOMPARE(error_code_for_modified_acl(cluster, mistake), invalid);
-        QVERIFY(cluster.image().acls().by_id().empty());
+        VERIFY_EMPTY(cluster.image().acls().by_id());
         const auto response = create_acls_on(cluster, {acl_on(""), acl_on("orders")});
         QCOMPARE(response.results.at(0).error_code, invalid);
         QCOMPARE(response.results.at(1).error_code, std::int16_t{0});
@@ -157,7 +157,7 @@ private slots:
         for (auto& filter : everything.filters) filter.resource_name_filter.reset();
         const auto rejected = cluster.core.delete_acls(everything);
         QCOMPARE(rejected.response.filter_results.at(0).error_code, code(kafka::ErrorCode::invalid_request));
-        QVERIFY(rejected.records.empty());
+        VERIFY_EMPTY(rejected.records);
         QCOMPARE(cluster.core.delete_acls(by_name).records.size(), std::size_t{3000});
     }
 
@@ -168,7 +168,7 @@ private slots:
         ImageDelta delta;
         Offset next{0};
         for (const RecordToWrite& record : cluster.image().snapshot_records()) {
-            QVERIFY(restored.apply(record.record, next, LeaderEpoch(1), delta).has_value());
+            QVERIFY(restored.apply(record.record, next, LeaderEpoch(1), delta));
             next += 1;
         }
         QVERIFY(restored.same_content(cluster.image()));
@@ -219,7 +219,7 @@ private slots:
         for (int i = 0; i <= 10'000; ++i) acls.push_back(acl_on(std::to_string(i)));
         QCOMPARE(create_acls_on(cluster, acls).results.at(0).error_code,
                  code(kafka::ErrorCode::policy_violation));
-        QVERIFY(cluster.image().acls().by_id().empty());
+        VERIFY_EMPTY(cluster.image().acls().by_id());
     }
 };
 

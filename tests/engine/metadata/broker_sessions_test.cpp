@@ -54,11 +54,14 @@ private slots:
         Cluster cluster(0);
         const std::int64_t epoch = cluster.register_broker(1);
         const auto behind = heartbeat_at(cluster, 1, epoch - 1);
-        QVERIFY(behind.is_fenced && !behind.is_caught_up && cluster.delta.empty());
+        QVERIFY(behind.is_fenced);
+        QVERIFY(!behind.is_caught_up);
+        VERIFY_EMPTY(cluster.delta);
         const auto current = heartbeat_at(cluster, 1, epoch);
-        QVERIFY(!current.is_fenced && current.is_caught_up);
+        QVERIFY(!current.is_fenced);
+        QVERIFY(current.is_caught_up);
         cluster.heartbeat_from(1);
-        QVERIFY(cluster.delta.empty());
+        VERIFY_EMPTY(cluster.delta);
     }
     void only_the_broker_whose_session_ended_is_fenced() {
         for (const auto delay : {0ms, 4500ms}) { // Up to half a session timeout is not a pause.
@@ -67,12 +70,12 @@ private slots:
             cluster.now += 5s;
             for (const int id : {1, 3}) cluster.heartbeat_from(id);
             cluster.core.connection_lost(BrokerId(9), cluster.now);
-            QVERIFY(cluster.core.next_deadline() == end);
+            QCOMPARE(cluster.core.next_deadline(), end);
             QVERIFY(!cluster.core.tick(end - 1ms));
             const TickResult result = cluster.commit(cluster.core.tick(end + delay).value());
             QCOMPARE(result.fenced.value, 2);
             QCOMPARE(result.cause, TickResult::Cause::session_expired);
-            QVERIFY(cluster.core.next_deadline() == end + 5s);
+            QCOMPARE(cluster.core.next_deadline(), end + 5s);
         }
     }
     void shutdown_waits_only_for_active_brokers_and_only_for_the_leader_changes() {
@@ -83,13 +86,14 @@ private slots:
         const std::int64_t moved = cluster.image().last_offset().value;
         heartbeat_at(cluster, 2, moved - 1);
         QVERIFY(!cluster.heartbeat_from(1, true).should_shut_down);
-        QVERIFY(cluster.delta.empty());
+        VERIFY_EMPTY(cluster.delta);
         cluster.kill_broker(1); // A stopping broker may close its connection.
         QVERIFY(!cluster.image().broker(BrokerId(1))->fenced);
         cluster.write({versioned(NoOpRecord())});
         heartbeat_at(cluster, 2, moved);
         const auto last = cluster.heartbeat_from(1, true);
-        QVERIFY(last.should_shut_down && last.is_fenced);
+        QVERIFY(last.should_shut_down);
+        QVERIFY(last.is_fenced);
         QVERIFY(cluster.heartbeat_from(1).is_fenced); // The shutdown cannot be cancelled.
         QVERIFY(cluster.heartbeat_from(1, true).should_shut_down);
     }
@@ -123,7 +127,7 @@ private slots:
         Cluster cluster(2, {}, 2);
         cluster.put_topic("t", {partition_state({2, 1}, 1, {1}, {2})});
         cluster.unregister(2);
-        QVERIFY(cluster.partition("t", 0).elr.empty());
+        VERIFY_EMPTY(cluster.partition("t", 0).elr);
         QCOMPARE(cluster.alter_isr("t", 0, {1, 2}), code(ErrorCode::ineligible_replica));
     }
     void without_elr_a_partition_stays_offline_when_its_last_isr_member_is_unregistered() {

@@ -40,7 +40,7 @@ private slots:
         entry.ops.push_back(entry.ops[0]);
         const auto decision = cluster.core.alter_client_quotas(request);
         QCOMPARE(decision.response.entries.at(0).error_code, code(kafka::ErrorCode::invalid_request));
-        QVERIFY(decision.records.empty());
+        VERIFY_EMPTY(decision.records);
     }
 
     void the_most_specific_quota_applies() {
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, connection_creation_rate, 5), refused);
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, producer_byte_rate, 0), refused);
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, producer_byte_rate, 1.5), refused);
-        QVERIFY(cluster.image().quotas().empty());
+        VERIFY_EMPTY(cluster.image().quotas());
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, request_percentage, 1.5), code(kafka::ErrorCode::none));
         QCOMPARE(set_quota(cluster, {{"ip", "127.0.0.1"}}, connection_creation_rate, 5),
                  code(kafka::ErrorCode::none));
@@ -122,7 +122,7 @@ private slots:
                                controller_mutation_rate, connection_creation_rate}) {
             const bool of_address = key == connection_creation_rate;
             const bool fractional = key == request_percentage || key == controller_mutation_rate;
-            QVERIFY(set_quota(cluster, of_address ? user : address, key, 1) != 0);
+            QCOMPARE_NE(set_quota(cluster, of_address ? user : address, key, 1), 0);
             for (const auto& [value, valid] : {std::pair(0.0, false),
                                                {1.5, fractional},
                                                {0x1p31 - 1, true},
@@ -131,8 +131,8 @@ private slots:
                                                {qInf(), false}})
                 QCOMPARE(set_quota(cluster, of_address ? address : user, key, value) == 0, valid);
         }
-        QVERIFY(set_quota(cluster, {{"user", "a"}, {"user", "b"}}, producer_byte_rate, 1) != 0);
-        QVERIFY(set_quota(cluster, {address[0], user[0]}, connection_creation_rate, 1) != 0);
+        QCOMPARE_NE(set_quota(cluster, {{"user", "a"}, {"user", "b"}}, producer_byte_rate, 1), 0);
+        QCOMPARE_NE(set_quota(cluster, {address[0], user[0]}, connection_creation_rate, 1), 0);
     }
     void only_a_changed_quota_is_written() {
         Cluster cluster;
@@ -189,7 +189,7 @@ private slots:
     void validate_only_sets_no_quota() {
         Cluster cluster;
         QCOMPARE(set_quota(cluster, {{"user", "alice"}}, producer_byte_rate, 1, true), 0);
-        QVERIFY(cluster.image().quotas().empty());
+        VERIFY_EMPTY(cluster.image().quotas());
     }
 };
 

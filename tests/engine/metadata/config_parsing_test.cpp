@@ -51,7 +51,7 @@ private slots:
             for (const int excess : {0, 1})
                 for (const std::int64_t value : {max + excess, -max - 1 - excess})
                     QCOMPARE(validate_value({.type = type}, std::to_string(value)).has_value(), excess == 0);
-        QVERIFY(parse_integer("+1") == 1);
+        QCOMPARE(parse_integer("+1"), 1);
         for (const char* text : {"+-1", "1x", "9223372036854775808"}) QVERIFY2(!parse_integer(text), text);
     }
     void lists_of_hosts_and_replicas_have_a_fixed_syntax() {
@@ -63,7 +63,7 @@ private slots:
         QVERIFY(validate_value(replicas, "0:9,,1:2"));
         for (const char* text : {"1", ":1", "1:", "a:1", "1:-1", "*,1:1"})
             QVERIFY2(!validate_value(replicas, text), text);
-        QVERIFY(parse_list(" b,a,,b ") == std::vector<std::string_view>({"b", "a"}));
+        QCOMPARE(parse_list(" b,a,,b "), std::vector<std::string_view>({"b", "a"}));
     }
     void unusable_stored_values_fall_back_to_safe_ones() {
         const StaticConfig config{
@@ -73,7 +73,7 @@ private slots:
         const ConfigLayers layers{.static_broker = &config};
         QCOMPARE(broker_integer("num.io.threads", layers), 8);
         QVERIFY(broker_boolean("delete.topic.enable", layers));
-        QVERIFY(effective_topic_config(layers) == EffectiveTopicConfig{.retention_ms = INT64_MAX});
+        QCOMPARE(effective_topic_config(layers), EffectiveTopicConfig{.retention_ms = INT64_MAX});
     }
     void every_compression_type_and_cleanup_policy_is_recognized() {
         for (int type = 0; const char* name : {"uncompressed", "gzip", "snappy", "lz4", "zstd", "producer"}) {

@@ -119,7 +119,7 @@ private slots:
                         (recorded.accepted[i] == '1' ? " is accepted" : " is rejected"));
         }
         QVERIFY2(different.isEmpty(), qPrintable("Apache Kafka differs:\n" + different.join("\n")));
-        QVERIFY(compared > 100'000);
+        QCOMPARE_GT(compared, 100'000);
     }
     void configs_derived_from_the_layout_cannot_be_set() {
         for (const ConfigDefinition& key : broker_config_definitions()) {

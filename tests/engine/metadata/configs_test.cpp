@@ -79,12 +79,12 @@ private slots:
                          std::string(d.name).c_str());
                 if (!d.default_value) continue;
                 const auto ok = validate_value(d, *d.default_value);
-                QVERIFY2(ok.has_value(), ok ? "" : ok.error().detail.c_str());
+                QVERIFY(ok);
             }
         }
         QCOMPARE(topic_config_definitions().size(), std::size_t{33});
-        QVERIFY(find_topic_config("retention.ms") != nullptr);
-        QVERIFY(find_topic_config("retention") == nullptr);
+        QCOMPARE_NE(find_topic_config("retention.ms"), nullptr);
+        QCOMPARE(find_topic_config("retention"), nullptr);
     }
     void every_topic_key_has_the_default_of_its_broker_key() {
         for (const ConfigDefinition& d : topic_config_definitions()) {
@@ -102,8 +102,8 @@ private slots:
             all[std::string(d.name)] = *d.default_value;
         ConfigLayers layers;
         layers.topic = &all;
-        QVERIFY(effective_topic_config(layers) == EffectiveTopicConfig{});
-        QVERIFY(effective_topic_config({}) == EffectiveTopicConfig{});
+        QCOMPARE(effective_topic_config(layers), EffectiveTopicConfig{});
+        QCOMPARE(effective_topic_config({}), EffectiveTopicConfig{});
     }
     void appending_beyond_the_maximum_value_size_is_rejected() {
         Cluster cluster;
@@ -139,7 +139,7 @@ private slots:
         expected.log_append_time = true;
         expected.min_cleanable_dirty_ratio = 0.25;
         expected.preallocate = true;
-        QVERIFY(effective_topic_config(layers) == expected);
+        QCOMPARE(effective_topic_config(layers), expected);
     }
     void invalid_values_are_rejected_with_kafkas_messages_data() {
         QTest::addColumn<QString>("key");
@@ -181,7 +181,7 @@ private slots:
         QFETCH(QString, value);
         QFETCH(QString, message);
         const auto* definition = find_topic_config(key.toStdString());
-        QVERIFY(definition != nullptr);
+        QCOMPARE_NE(definition, nullptr);
         const auto ok = validate_value(*definition, value.toStdString());
         QCOMPARE(ok ? QString() : QString::fromStdString(ok.error().detail), message);
     }
@@ -210,7 +210,7 @@ private slots:
                                                                      {"log.retention.ms=5000", 3},
                                                                      {"log.retention.hours=24", 4},
                                                                      {"log.retention.hours=168", 5}}));
-        QVERIFY(entry.documentation.has_value());
+        QVERIFY(entry.documentation);
         QCOMPARE(entry.config_type, std::int8_t{5});
         const auto config =
             effective_topic_config(config_layers(cluster.image(), BrokerId(1), broker, "orders"));
@@ -282,7 +282,7 @@ private slots:
                          "Cannot update these configs dynamically: [" + name + "]");
             }
         }
-        QVERIFY(cluster.image().configs_of(ConfigResourceType::broker, "1").empty());
+        VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::broker, "1"));
     }
     void stored_lists_with_empty_elements_are_repaired_on_controller_activation() {
         Cluster cluster;
@@ -299,7 +299,7 @@ private slots:
         QVERIFY(!effective_topic_config(layers).cleanup_delete);
         cluster.write(cluster.core.activate(cluster.now).records);
         QCOMPARE(override_of(cluster, "t", "cleanup.policy"), std::string("compact"));
-        QVERIFY(cluster.core.activate(cluster.now).records.empty());
+        VERIFY_EMPTY(cluster.core.activate(cluster.now).records);
     }
     void a_stored_invalid_config_does_not_block_other_changes() {
         Cluster cluster;
@@ -360,7 +360,7 @@ private slots:
             alter(cluster, 2, "t", {{"min.compaction.lag.ms", 0, "9"}, {"max.compaction.lag.ms", 0, "8"}})
                 .error_code,
             code(ErrorCode::invalid_config));
-        QVERIFY(cluster.image().configs_of(ConfigResourceType::topic, "t").empty());
+        VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::topic, "t"));
     }
     void alter_configs_replaces_every_override() {
         Cluster cluster;
@@ -379,7 +379,7 @@ private slots:
         QCOMPARE(cluster.delta.changed_configs.size(), std::size_t{1});
         r.validate_only = true;
         resource.configs.clear();
-        QVERIFY(cluster.core.alter_configs(r).records.empty());
+        VERIFY_EMPTY(cluster.core.alter_configs(r).records);
     }
     void min_insync_replicas_must_stay_cluster_wide() {
         Cluster cluster;
@@ -431,10 +431,11 @@ private slots:
         };
         cluster.put_config(ConfigResourceType::topic, "a", "min.insync.replicas", "2");
         alter(cluster, 2, "a", {{"min.insync.replicas", 0, "2"}});
-        QVERIFY(cluster.delta.empty());
+        VERIFY_EMPTY(cluster.delta);
         alter(cluster, 2, "b", {{"retention.ms", 0, "1"}});
         alter(cluster, 2, "a", {{"min.insync.replicas", 1}});
-        QVERIFY(cleared("a") && unchanged("b"));
+        QVERIFY(cleared("a"));
+        QVERIFY(unchanged("b"));
         alter(cluster, 4, "", {{"min.insync.replicas", 0, "1"}});
         QVERIFY(cleared("b"));
     }
@@ -461,7 +462,7 @@ private slots:
                                          {"num.io.threads", "8,"},
                                          {"ssl.cipher.suites", "a, b"}})
             cluster.put_config(ConfigResourceType::broker, "1", key, value);
-        QVERIFY(cluster.core.activate(cluster.now).records.empty());
+        VERIFY_EMPTY(cluster.core.activate(cluster.now).records);
     }
     void an_older_release_shows_only_its_own_keys_and_resources() {
         const StaticConfig config{{"riparium.kafka.version", "3.6.0"},
@@ -470,21 +471,23 @@ private slots:
                                   {"unstable.api.versions.enable", "false"}};
         Cluster cluster(1, config);
         const auto shown = described_broker(cluster, "1", config);
-        QVERIFY(!shown.contains("riparium.kafka.version") && !shown.contains("group.share.max.size"));
-        QVERIFY(shown.contains("unstable.api.versions.enable") &&
-                shown.contains("log.message.format.version"));
+        VERIFY_NOT_CONTAINS(shown, "riparium.kafka.version");
+        VERIFY_NOT_CONTAINS(shown, "group.share.max.size");
+        VERIFY_CONTAINS(shown, "unstable.api.versions.enable");
+        VERIFY_CONTAINS(shown, "log.message.format.version");
         const auto plugin = described(cluster, 4, "1", "plugin.key", config);
-        QVERIFY(plugin.is_sensitive && !plugin.value && !plugin.synonyms.at(0).value);
+        QVERIFY(plugin.is_sensitive);
+        QVERIFY(!plugin.value);
+        QVERIFY(!plugin.synonyms.at(0).value);
         for (const std::int8_t type : {std::int8_t{16}, std::int8_t{32}}) {
             QCOMPARE(alter(cluster, type, "name", {}).error_code, code(ErrorCode::invalid_request));
             wire::DescribeConfigsRequest request;
             request.resources.emplace_back().resource_type = type;
-            QVERIFY(describe_configs(cluster.image(), request, BrokerId(1), {}).results.at(0).error_code !=
-                    0);
+            QCOMPARE_NE(describe_configs(cluster.image(), request, BrokerId(1), {}).results.at(0).error_code,
+                        0);
             request.resources[0].resource_name = "name";
-            QVERIFY(
-                describe_configs(cluster.image(), request, BrokerId(1), config).results.at(0).error_code !=
-                0);
+            QCOMPARE_NE(
+                describe_configs(cluster.image(), request, BrokerId(1), config).results.at(0).error_code, 0);
         }
     }
     void a_topic_key_that_an_upgrade_removed_is_dropped_by_the_next_change() {

@@ -96,7 +96,7 @@ private slots:
         const auto before = *cluster.image().broker(BrokerId(1));
         const auto epoch = cluster.register_broker(1);
         QCOMPARE(epoch, before.epoch);
-        QVERIFY(*cluster.image().broker(BrokerId(1)) == before);
+        QCOMPARE(*cluster.image().broker(BrokerId(1)), before);
     }
     void session_expiry_fences_a_broker_and_keeps_it_in_the_elr() {
         Cluster cluster;
@@ -107,9 +107,9 @@ private slots:
         cluster.heartbeat_from(2);
         cluster.now += std::chrono::seconds(4);
         const auto fenced = cluster.core.tick(cluster.now);
-        QVERIFY(fenced.has_value());
+        QVERIFY(fenced);
         QCOMPARE(fenced->response.fenced, BrokerId(3));
-        QVERIFY(fenced->response.cause == TickResult::Cause::session_expired);
+        QCOMPARE(fenced->response.cause, TickResult::Cause::session_expired);
         QCOMPARE(fenced->response.session, base::Duration(std::chrono::seconds(9)));
         cluster.write(fenced->records);
         QVERIFY(!cluster.core.tick(cluster.now));
@@ -118,7 +118,7 @@ private slots:
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             if (p.leader != base::no_broker) continue;
             ++offline;
-            QVERIFY(p.isr.empty());
+            VERIFY_EMPTY(p.isr);
             QCOMPARE(p.elr, Replicas{BrokerId(3)});
             QCOMPARE(p.last_known_elr, Replicas{BrokerId(3)});
             QCOMPARE(p.leader_epoch, LeaderEpoch(1));
@@ -137,8 +137,8 @@ private slots:
         cluster.core.connection_lost(BrokerId(2), cluster.now);
         cluster.now += std::chrono::milliseconds(50);
         const auto fenced = cluster.core.tick(cluster.now);
-        QVERIFY(fenced.has_value());
-        QVERIFY(fenced->response.cause == TickResult::Cause::connection_lost);
+        QVERIFY(fenced);
+        QCOMPARE(fenced->response.cause, TickResult::Cause::connection_lost);
         cluster.write(fenced->records);
         QVERIFY(cluster.image().broker(BrokerId(2))->fenced);
         QVERIFY(!leads_any_partition(cluster.image(), BrokerId(2)));
@@ -158,7 +158,7 @@ private slots:
         QVERIFY(!cluster.core.tick(cluster.now));
         QCOMPARE(*cluster.core.next_deadline(), cluster.now + std::chrono::seconds(9));
         cluster.now += std::chrono::seconds(9);
-        QVERIFY(cluster.core.tick(cluster.now).has_value());
+        QVERIFY(cluster.core.tick(cluster.now));
     }
     void the_session_timeout_is_the_configured_one() {
         Cluster cluster(1, {{"broker.session.timeout.ms", "600"}});
@@ -174,7 +174,9 @@ private slots:
         const PartitionInfo& p = cluster.partition("orders", 0);
         QCOMPARE(p.leader, BrokerId(1));
         QCOMPARE(p.isr, Replicas{BrokerId(1)});
-        QVERIFY(p.elr.empty() && p.last_known_elr.empty() && !p.recovering);
+        VERIFY_EMPTY(p.elr);
+        VERIFY_EMPTY(p.last_known_elr);
+        QVERIFY(!p.recovering);
     }
     void a_restarted_broker_leads_again_in_a_new_epoch() {
         Cluster cluster(1);
@@ -194,7 +196,7 @@ private slots:
         cluster.core.activate(cluster.now);
         for (int id = 1; id <= 3; ++id) cluster.start_broker(id, 2);
         for (const auto& p : cluster.image().topic("orders")->partitions) {
-            QVERIFY(p.leader != base::no_broker);
+            QCOMPARE_NE(p.leader, base::no_broker);
             QCOMPARE(p.leader_epoch, LeaderEpoch(2));
         }
     }
@@ -210,8 +212,8 @@ private slots:
             ++fenced;
         }
         QCOMPARE(fenced, 3);
-        QVERIFY(*cluster.core.next_deadline() >
-                cluster.now + std::chrono::seconds(60)); // Only the leader imbalance check remains.
+        QCOMPARE_GT(*cluster.core.next_deadline(),
+                    cluster.now + std::chrono::seconds(60)); // Only the leader imbalance check remains.
     }
     void a_heartbeat_of_an_older_incarnation_is_stale() {
         Cluster cluster(1);
@@ -250,7 +252,7 @@ private slots:
         for (int i = 0; i < 5; ++i) {
             cluster.create(fmt::format("later-{}", i), 2);
             for (const auto& p : cluster.image().topic(fmt::format("later-{}", i))->partitions)
-                QVERIFY(p.leader != BrokerId(2));
+                QCOMPARE_NE(p.leader, BrokerId(2));
         }
     }
     void the_last_broker_can_shut_down() {
@@ -265,8 +267,8 @@ private slots:
         cluster.create("orders", 3, 3);
         QVERIFY(cluster.heartbeat_from(2, false, true).is_fenced);
         for (int i = 0; i < 3; ++i) {
-            QVERIFY(cluster.partition("orders", i).leader != BrokerId(2));
-            QVERIFY(cluster.partition("orders", i).leader != base::no_broker);
+            QCOMPARE_NE(cluster.partition("orders", i).leader, BrokerId(2));
+            QCOMPARE_NE(cluster.partition("orders", i).leader, base::no_broker);
             QCOMPARE(cluster.partition("orders", i).isr.size(), std::size_t{2});
             QVERIFY(!contains(cluster.partition("orders", i).isr, BrokerId(2)));
         }
@@ -304,7 +306,7 @@ private slots:
         wire::UnregisterBrokerRequest r;
         r.broker_id = 3;
         QCOMPARE(cluster.commit(cluster.core.unregister_broker(r)).error_code, code(ErrorCode::none));
-        QVERIFY(cluster.image().broker(BrokerId(3)) == nullptr);
+        QCOMPARE(cluster.image().broker(BrokerId(3)), nullptr);
         QCOMPARE(cluster.core.unregister_broker(r).response.error_code,
                  code(ErrorCode::broker_id_not_registered));
     }
@@ -329,7 +331,7 @@ private slots:
 
             const auto& configs = cluster.image().configs_of(metadata::ConfigResourceType::broker, "3");
             QCOMPARE(configs.contains("log.retention.ms"), !is_new);
-            QVERIFY(!configs.contains(metadata::config_owner_key));
+            VERIFY_NOT_CONTAINS(configs, metadata::config_owner_key);
         }
     }
     void a_controller_registers() {

@@ -66,21 +66,21 @@ private slots:
 
     void levels_that_a_node_does_not_support_are_rejected() {
         Cluster cluster;
-        QVERIFY(change(cluster, transaction_feature, 3, upgrade).ends_with("101 only supports versions 0-2"));
-        QVERIFY(change(cluster, "no.such.feature", 1, upgrade).ends_with("does not support this feature."));
-        QVERIFY(
-            change(cluster, "no.such.feature", 0, upgrade).ends_with("Feature no.such.feature not found."));
-        QVERIFY(change(cluster, transaction_feature, -1, upgrade).ends_with("cannot be less than 0."));
-        QVERIFY(
-            change(cluster, transaction_feature, 1, 7).ends_with("does not support the given upgrade type."));
+        VERIFY_ENDS_WITH(change(cluster, transaction_feature, 3, upgrade), "101 only supports versions 0-2");
+        VERIFY_ENDS_WITH(change(cluster, "no.such.feature", 1, upgrade), "does not support this feature.");
+        VERIFY_ENDS_WITH(change(cluster, "no.such.feature", 0, upgrade),
+                         "Feature no.such.feature not found.");
+        VERIFY_ENDS_WITH(change(cluster, transaction_feature, -1, upgrade), "cannot be less than 0.");
+        VERIFY_ENDS_WITH(change(cluster, transaction_feature, 1, 7),
+                         "does not support the given upgrade type.");
         QVERIFY(!change(cluster, metadata_version_feature, metadata_version - 1, unsafe_downgrade).empty());
         auto older = Cluster::registration(4);
         for (auto& feature : older.features)
             if (feature.name == transaction_feature) feature.max_supported_version = 1;
         QCOMPARE(change(cluster, transaction_feature, 1, safe_downgrade), "");
         cluster.commit(cluster.core.register_broker(older, cluster.next, cluster.now));
-        QVERIFY(change(cluster, transaction_feature, 2, upgrade)
-                    .ends_with("Broker 4 only supports versions 0-1"));
+        VERIFY_ENDS_WITH(change(cluster, transaction_feature, 2, upgrade),
+                         "Broker 4 only supports versions 0-1");
     }
 
     void feature_updates_are_atomic() {
@@ -88,12 +88,12 @@ private slots:
         auto request = update_request(transaction_feature, 1, safe_downgrade);
         request.feature_updates.push_back(update_request(elr_feature, 9, upgrade).feature_updates[0]);
         auto decision = cluster.core.update_features(request);
-        QVERIFY(decision.records.empty());
-        QVERIFY(decision.response.results.empty());
+        VERIFY_EMPTY(decision.records);
+        VERIFY_EMPTY(decision.response.results);
         request.feature_updates[1].max_version_level = 1;
         request.validate_only = true;
         decision = cluster.core.update_features(request);
-        QVERIFY(decision.records.empty());
+        VERIFY_EMPTY(decision.records);
         QCOMPARE(decision.response.error_code, code(kafka::ErrorCode::none));
         QCOMPARE(decision.response.results.size(), std::size_t{2});
         request.validate_only = false;
@@ -109,13 +109,13 @@ private slots:
         const int other = last.value == 1 ? 2 : 1;
         cluster.kill_broker(other);
         cluster.kill_broker(last.value);
-        QVERIFY(cluster.partition("t", 0).isr.empty());
+        VERIFY_EMPTY(cluster.partition("t", 0).isr);
         QCOMPARE(change(cluster, elr_feature, 0, safe_downgrade), "");
         const Replicas complete_replicas = cluster.partition("t", 0).isr;
         QVERIFY(contains(complete_replicas, last));
-        QVERIFY(cluster.partition("t", 0).elr.empty());
+        VERIFY_EMPTY(cluster.partition("t", 0).elr);
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
-        QVERIFY(cluster.partition("t", 0).isr.empty());
+        VERIFY_EMPTY(cluster.partition("t", 0).isr);
         QCOMPARE(cluster.partition("t", 0).elr, complete_replicas);
         cluster.start_broker(last.value, 2, true);
         QCOMPARE(cluster.partition("t", 0).leader, last);
@@ -138,14 +138,14 @@ private slots:
             QCOMPARE(response.error_code, code(kafka::ErrorCode::none));
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
         const auto& image = cluster.image();
-        QVERIFY(image.configs_of(ConfigResourceType::broker, "1").empty());
+        VERIFY_EMPTY(image.configs_of(ConfigResourceType::broker, "1"));
         QCOMPARE(image.configs_of(ConfigResourceType::broker, "").at("min.insync.replicas"), "1");
     }
     void an_update_to_the_current_level_succeeds_and_writes_nothing() {
         Cluster cluster;
         for (const Upgrade type : {upgrade, safe_downgrade, unsafe_downgrade}) {
             QCOMPARE(change(cluster, elr_feature, 1, type), "");
-            QVERIFY(cluster.delta.empty());
+            VERIFY_EMPTY(cluster.delta);
         }
     }
     void only_disabling_elr_clears_the_eligible_replicas() {
@@ -162,7 +162,7 @@ private slots:
         cluster.create("t", 1, 3, {{"min.insync.replicas", "3"}});
         cluster.put_config(ConfigResourceType::broker, "1", "num.io.threads", "9");
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
-        QVERIFY(cluster.delta.changed_configs.empty());
+        VERIFY_EMPTY(cluster.delta.changed_configs);
     }
 
     void disabling_elr_does_not_elect_a_replica_that_lost_its_log() {
@@ -177,7 +177,7 @@ private slots:
         request.feature_updates.emplace_back().feature = elr_feature;
         request.feature_updates[0].upgrade_type = 2; // A safe downgrade.
         cluster.commit(cluster.core.update_features(request));
-        QVERIFY(cluster.partition("t", 0).leader.value != 2);
+        QCOMPARE_NE(cluster.partition("t", 0).leader.value, 2);
     }
 };
 

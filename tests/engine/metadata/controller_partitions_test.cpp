@@ -71,7 +71,7 @@ private slots:
     void a_replica_that_leaves_an_isr_below_min_isr_joins_the_elr() {
         OrdersPartitionFixture cluster;
         cluster.alter_isr("orders", 0, {1, 2});
-        QVERIFY(cluster.p().elr.empty());
+        VERIFY_EMPTY(cluster.p().elr);
         cluster.alter_isr("orders", 0, {1});
         QCOMPARE(cluster.p().elr, ids({2}));
         cluster.kill_broker(1);
@@ -79,7 +79,7 @@ private slots:
         QCOMPARE(cluster.p().isr, ids({2}));
         QCOMPARE(cluster.p().elr, ids({1}));
         cluster.start_broker(1, 2); // An unclean restart may have lost unsynced records.
-        QVERIFY(cluster.p().elr.empty());
+        VERIFY_EMPTY(cluster.p().elr);
         QVERIFY(!cluster.p().recovering);
     }
     void invalid_isr_changes_are_rejected_data() {
@@ -126,7 +126,7 @@ private slots:
         edit(r);
         const auto decision = cluster.core.alter_partition(r, 3);
         QCOMPARE(int{decision.response.topics.at(0).partitions.at(0).error_code}, error);
-        QVERIFY(decision.records.empty());
+        VERIFY_EMPTY(decision.records);
     }
     void a_broker_that_does_not_lead_or_is_not_registered_is_refused() {
         OrdersPartitionFixture cluster;
@@ -191,7 +191,7 @@ private slots:
         };
         QCOMPARE(propose({1, 2}, true), code(ErrorCode::invalid_request));
         QCOMPARE(propose({1}, true), 0);
-        QVERIFY(cluster.p() == elected);
+        QCOMPARE(cluster.p(), elected);
         QCOMPARE(propose({1}, false), 0);
         QVERIFY(!cluster.p().recovering);
         QCOMPARE(propose({1}, true), code(ErrorCode::invalid_request));

@@ -47,7 +47,7 @@ private slots:
         QCOMPARE(created.num_partitions, 6);
         QCOMPARE(created.replication_factor, std::int16_t{1});
         QVERIFY(!created.topic_id.is_zero());
-        QVERIFY(cluster.image().topic(created.topic_id) == cluster.image().topic("orders"));
+        QCOMPARE(cluster.image().topic(created.topic_id), cluster.image().topic("orders"));
         std::map<std::int32_t, int> led;
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             QCOMPARE(p.leader_epoch, LeaderEpoch(0));
@@ -57,7 +57,7 @@ private slots:
             ++led[p.leader.value];
         }
         QCOMPARE(led, (std::map<std::int32_t, int>{{1, 2}, {2, 2}, {3, 2}}));
-        QVERIFY(cluster.delta.new_topics.contains(created.topic_id));
+        VERIFY_CONTAINS(cluster.delta.new_topics, created.topic_id);
         QCOMPARE(cluster.delta.changed_partitions.at(created.topic_id).size(), std::size_t{6});
     }
     void the_create_topics_response_lists_every_config() {
@@ -65,7 +65,7 @@ private slots:
         const auto created = cluster.create("orders", 1, 1, {{"retention.ms", "5000"}});
         QCOMPARE(created.configs->size(), topic_config_definitions().size());
         for (const auto& config : *created.configs) {
-            QVERIFY(config.value.has_value());
+            QVERIFY(config.value);
             if (config.name == "retention.ms") {
                 QCOMPARE(*config.value, std::string("5000"));
                 QCOMPARE(config.config_source, std::int8_t{1});
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(int{result.error_code}, error);
         QCOMPARE(result.error_message.has_value(), error != 0);
         QCOMPARE(cluster.image().topics().size(), std::size_t(error == 0 ? 2 : 1));
-        QVERIFY(result.configs.has_value());
+        QVERIFY(result.configs);
     }
     void replicas_of_a_partition_are_in_three_racks_and_in_sync_from_the_start() {
         Cluster cluster(6, {{"default.replication.factor", "3"}});
@@ -159,7 +159,7 @@ private slots:
             QCOMPARE(p.replicas.size(), std::size_t{3});
             QCOMPARE(p.isr.size(), std::size_t{2});
             QVERIFY(!contains(p.isr, BrokerId(2)));
-            QVERIFY(p.leader != BrokerId(2));
+            QCOMPARE_NE(p.leader, BrokerId(2));
         }
     }
     void a_null_config_is_refused() {
@@ -184,7 +184,7 @@ private slots:
         topic.num_partitions = 4;
         topic.replication_factor = 1;
         const auto decision = cluster.core.create_topics(r);
-        QVERIFY(decision.records.empty());
+        VERIFY_EMPTY(decision.records);
         QCOMPARE(decision.response.topics[0].num_partitions, 4);
     }
     void a_duplicate_topic_name_is_rejected_once() {
@@ -200,7 +200,7 @@ private slots:
         QCOMPARE(response.topics.size(), std::size_t{2});
         QCOMPARE(response.topics[0].name, std::string("b"));
         QCOMPARE(response.topics[1].error_code, code(ErrorCode::invalid_request));
-        QVERIFY(cluster.image().topic("a") == nullptr);
+        QCOMPARE(cluster.image().topic("a"), nullptr);
     }
     void topic_names_in_one_request_may_not_collide() {
         Cluster cluster;
@@ -243,7 +243,7 @@ private slots:
                  code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{1}}, 1).error_code, code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{1}}, -1).error_code, code(ErrorCode::invalid_replica_assignment));
-        QVERIFY(cluster.image().topics().empty());
+        VERIFY_EMPTY(cluster.image().topics());
     }
     void a_deleted_name_can_be_used_again_with_a_new_id() {
         Cluster cluster;
@@ -253,11 +253,11 @@ private slots:
         QCOMPARE(gone.topic_id, first.topic_id);
         QCOMPARE(cluster.delta.removed_topics.size(), std::size_t{1});
         QCOMPARE(cluster.delta.removed_topics[0].partitions, 3);
-        QVERIFY(cluster.image().configs_of(ConfigResourceType::topic, "orders").empty());
+        VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::topic, "orders"));
         QCOMPARE(cluster.image().partition_count(), std::size_t{0});
         const auto second = cluster.create("orders");
         QCOMPARE(second.error_code, code(ErrorCode::none));
-        QVERIFY(second.topic_id != first.topic_id);
+        QCOMPARE_NE(second.topic_id, first.topic_id);
     }
     void ambiguous_or_unknown_deletions_are_rejected() {
         Cluster cluster;
@@ -278,7 +278,7 @@ private slots:
         both.topics.emplace_back().name = "orders";
         both.topics.emplace_back().topic_id = id;
         const auto decision = cluster.core.delete_topics(both, 6);
-        QVERIFY(decision.records.empty());
+        VERIFY_EMPTY(decision.records);
         QCOMPARE(decision.response.responses.at(0).error_code, code(ErrorCode::invalid_request));
     }
     void topic_deletion_can_be_disabled() {
@@ -292,7 +292,7 @@ private slots:
         const auto before = cluster.partition("orders", 0);
         QCOMPARE(grow(cluster, "orders", 5), code(ErrorCode::none));
         QCOMPARE(cluster.image().topic("orders")->partitions.size(), std::size_t{5});
-        QVERIFY(cluster.partition("orders", 0) == before);
+        QCOMPARE(cluster.partition("orders", 0), before);
         QCOMPARE(grow(cluster, "orders", 6, std::vector<std::int32_t>{2}), code(ErrorCode::none));
         QCOMPARE(cluster.partition("orders", 5).leader, BrokerId(2));
     }
@@ -412,7 +412,7 @@ private slots:
         request.topics[0].count = 2;
         request.validate_only = true;
         QCOMPARE(cluster.commit(cluster.core.create_partitions(request)).results.at(0).error_code, 0);
-        QVERIFY(cluster.delta.empty());
+        VERIFY_EMPTY(cluster.delta);
     }
     void disabled_deletion_has_its_own_error_from_version_3_on() {
         Cluster cluster(1, {{"delete.topic.enable", "false"}});

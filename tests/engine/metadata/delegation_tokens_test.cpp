@@ -69,7 +69,7 @@ private slots:
         TokenRequestContext iam_user = request_by("alice");
         iam_user.principal = "IAM:arn:aws:iam::000000000000:user/alice";
         QCOMPARE(make_token(cluster, iam_user).error_code, code(kafka::ErrorCode::invalid_principal_type));
-        QVERIFY(cluster.image().tokens().empty());
+        VERIFY_EMPTY(cluster.image().tokens());
         QCOMPARE(create_for("User"), std::int16_t{0});
     }
 
@@ -89,7 +89,7 @@ private slots:
         QCOMPARE(renew(cluster, token.hmac, request_by("alice", token_start + 7 * token_day + 1)),
                  code(kafka::ErrorCode::delegation_token_expired));
         make_token(cluster, request_by("bob", token_start + 8 * token_day));
-        QVERIFY(!cluster.image().tokens().contains(token.token_id)); // The expired token was removed.
+        VERIFY_NOT_CONTAINS(cluster.image().tokens(), token.token_id); // The expired token was removed.
         QCOMPARE(make_token(cluster, request_by("alice"), {}, 1000).expiry_timestamp_ms, token_start + 1000);
         QCOMPARE(make_token(cluster, request_by("alice"), {}, INT64_MAX).max_timestamp_ms,
                  token_start + 7 * token_day);
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(expire(cluster, token.hmac, request_by("bob"), INT64_MAX), std::int16_t{0});
         QCOMPARE(cluster.image().tokens().at(token.token_id).expiration_timestamp, token.max_timestamp_ms);
         QCOMPARE(expire(cluster, token.hmac, request_by("alice")), std::int16_t{0});
-        QVERIFY(cluster.image().tokens().empty());
+        VERIFY_EMPTY(cluster.image().tokens());
     }
 
     void tokens_are_described_only_to_authorized_principals() {
@@ -152,7 +152,7 @@ private slots:
         request.renewers.emplace_back().principal_type = "Group";
         QCOMPARE(cluster.commit(cluster.core.create_token(request, request_by("alice"))).error_code,
                  code(kafka::ErrorCode::invalid_principal_type));
-        QVERIFY(cluster.image().tokens().empty());
+        VERIFY_EMPTY(cluster.image().tokens());
     }
     void the_owner_filter_matches_owners_and_renewers() {
         Cluster cluster;
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(expire(cluster, first.hmac, request_by("alice"), 0), 0);
         QCOMPARE(cluster.image().tokens().at(first.token_id).expiration_timestamp, token_start);
         make_token(cluster, request_by("bob"));
-        QVERIFY(!cluster.image().tokens().contains(first.token_id));
+        VERIFY_NOT_CONTAINS(cluster.image().tokens(), first.token_id);
         QCOMPARE(renew(cluster, second.hmac, request_by("alice", token_start + token_day)), 0);
     }
 

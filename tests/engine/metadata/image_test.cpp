@@ -107,14 +107,14 @@ private slots:
         };
         apply(BeginTransactionRecord{});
         apply(topic_record("a", uuid_of(1, 1)));
-        QVERIFY(image.topic("a") == nullptr);
-        QVERIFY(delta.empty());
+        QCOMPARE(image.topic("a"), nullptr);
+        VERIFY_EMPTY(delta);
         apply(EndTransactionRecord{});
-        QVERIFY(image.topic("a") != nullptr);
+        QCOMPARE_NE(image.topic("a"), nullptr);
         apply(BeginTransactionRecord{});
         apply(topic_record("b", uuid_of(1, 2)));
         apply(AbortTransactionRecord{});
-        QVERIFY(image.topic("b") == nullptr);
+        QCOMPARE(image.topic("b"), nullptr);
         QVERIFY(!image.in_transaction());
         QCOMPARE(image.last_offset(), Offset(5));
     }
@@ -123,7 +123,7 @@ private slots:
         cluster.write({versioned(BeginTransactionRecord{}), versioned(topic_record("a", uuid_of(1, 1)))});
         cluster.write(cluster.core.activate(cluster.now).records);
         QVERIFY(!cluster.image().in_transaction());
-        QVERIFY(cluster.image().topic("a") == nullptr);
+        QCOMPARE(cluster.image().topic("a"), nullptr);
     }
     void records_that_contradict_the_image_are_refused() {
         Cluster cluster;
@@ -157,7 +157,7 @@ private slots:
         stale.broker_epoch = 123456;
         QVERIFY(refused(stale));
         QVERIFY(refused(EndTransactionRecord{}));
-        QVERIFY(delta.empty());
+        VERIFY_EMPTY(delta);
         QVERIFY(image.same_content(cluster.image()));
     }
     void acls_credentials_quotas_and_tokens_survive_in_snapshots() {
@@ -194,7 +194,7 @@ private slots:
         removed.topic_id = uuid_of(1, 1);
         QVERIFY(image.apply(topic_record("a", uuid_of(1, 1)), Offset(0), LeaderEpoch(1), delta));
         QVERIFY(image.apply(removed, Offset(1), LeaderEpoch(1), delta));
-        QVERIFY(delta.empty());
+        VERIFY_EMPTY(delta);
     }
     void a_change_to_one_of_ten_thousand_partitions_gives_a_delta_of_one() {
         Cluster cluster;
@@ -266,11 +266,11 @@ private slots:
         cluster.write({versioned(block), versioned(ZkMigrationStateRecord())});
         const auto snapshot = cluster.image().snapshot_records();
         QCOMPARE(snapshot.size(), before + 2);
-        QVERIFY(std::get<FeatureLevelRecord>(snapshot[0].record).name == metadata_version_feature);
+        QCOMPARE(std::get<FeatureLevelRecord>(snapshot[0].record).name, metadata_version_feature);
         const ClusterImage restored = replayed(snapshot);
         QCOMPARE(restored.next_producer_id(), 1000);
-        QVERIFY(restored.features() == cluster.image().features());
-        QVERIFY(restored.topic("t")->partitions.at(0) == state);
+        QCOMPARE(restored.features(), cluster.image().features());
+        QCOMPARE(restored.topic("t")->partitions.at(0), state);
         QVERIFY(!broken_invariant(restored));
     }
     void a_registration_change_keeps_the_fields_that_it_does_not_set() {
@@ -283,9 +283,9 @@ private slots:
         update.log_dirs = {uuid_of(1, 1)};
         const ClusterImage image = replayed({versioned(broker), versioned(update)});
         QVERIFY(image.broker(BrokerId(0))->cordoned());
-        QVERIFY(default_directory(image, BrokerId(0)) == uuid_of(1, 1));
-        QVERIFY(default_directory(image, BrokerId(9)) ==
-                default_directory(replayed({versioned(broker)}), BrokerId(0)));
+        QCOMPARE(default_directory(image, BrokerId(0)), uuid_of(1, 1));
+        QCOMPARE(default_directory(image, BrokerId(9)),
+                 default_directory(replayed({versioned(broker)}), BrokerId(0)));
     }
     void the_delta_tells_how_a_reassignment_changed() {
         using Move = ImageDelta::Move;
@@ -310,21 +310,21 @@ private slots:
             cluster.write({versioned(record)});
             QCOMPARE(cluster.delta.moves.empty(), !move);
             if (move) QCOMPARE(cluster.delta.moves.at(record.topic_id).at(PartitionIndex(0)), *move);
-            QVERIFY(cluster.delta.lost_leaders.empty());
+            VERIFY_EMPTY(cluster.delta.lost_leaders);
         }
     }
     void the_delta_lists_grown_topics_lost_leaders_and_deleted_configs() {
         Cluster cluster;
         const TopicId id = cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
-        QVERIFY(cluster.delta.grown_topics.empty());
+        VERIFY_EMPTY(cluster.delta.grown_topics);
         cluster.write({versioned(partition_record(id, PartitionIndex(1), partition_state({1}, 1, {1})))});
-        QVERIFY(cluster.delta.grown_topics.contains(id));
+        VERIFY_CONTAINS(cluster.delta.grown_topics, id);
         cluster.kill_broker(1);
         QCOMPARE(cluster.delta.lost_leaders[id].size(), 1U);
         QCOMPARE(cluster.delta.lost_leaders[id].at(PartitionIndex(1)).value, 1);
         cluster.put_config(ConfigResourceType::topic, "t", "retention.ms", std::nullopt);
         cluster.remove("t");
-        QVERIFY(cluster.delta.changed_configs.empty());
+        VERIFY_EMPTY(cluster.delta.changed_configs);
         cluster.create("t", 1, 1, {{"retention.ms", "1"}});
         cluster.remove("t");
         QCOMPARE(cluster.delta.changed_configs.size(), 1U);
@@ -332,9 +332,9 @@ private slots:
     void a_disabled_feature_and_a_resource_without_configs_leave_no_entry() {
         Cluster cluster(0);
         cluster.disable_elr();
-        QVERIFY(!cluster.image().features().contains(elr_feature));
+        VERIFY_NOT_CONTAINS(cluster.image().features(), elr_feature);
         cluster.put_config(ConfigResourceType::broker, "", "min.insync.replicas", std::nullopt);
-        QVERIFY(cluster.image().configs().empty());
+        VERIFY_EMPTY(cluster.image().configs());
         QCOMPARE(cluster.image().snapshot_records().size(), cluster.image().features().size());
     }
 };

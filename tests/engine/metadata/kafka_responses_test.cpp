@@ -117,7 +117,8 @@ private slots:
             }
             const auto expected = support::parse_json(expectation(name, line.at(4)));
             const auto actual = support::parse_json(*response);
-            QVERIFY(expected && actual);
+            QVERIFY(expected);
+            QVERIFY(actual);
             const auto problem = mismatch(*expected, *actual, "");
             QVERIFY2(!problem, (name + ": " + problem.value_or("") + "\n" + *response).c_str());
             ++compared;

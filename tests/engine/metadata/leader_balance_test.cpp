@@ -24,7 +24,7 @@ private slots:
             states[0].leader = BrokerId(3);
             cluster.put_topic(fmt::format("one-of-{}", count), states);
         }
-        QVERIFY(cluster.core.next_deadline() == cluster.now + 1s);
+        QCOMPARE(cluster.core.next_deadline(), cluster.now + 1s);
         QVERIFY(!cluster.core.tick(cluster.now + 999ms));
         const auto decision = cluster.core.tick(cluster.now + 1s).value();
         QCOMPARE(decision.reason, "leader imbalance exceeded 10 %");

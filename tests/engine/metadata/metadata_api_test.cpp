@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(*response.brokers[1].rack, std::string("b"));
         QCOMPARE(response.controller_id, 2);
         QCOMPARE(*response.cluster_id, std::string("cluster"));
-        QVERIFY(response.topics.empty());
+        VERIFY_EMPTY(response.topics);
     }
     void an_empty_list_means_all_topics_only_in_version_0() {
         Cluster cluster;
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(p.leader_id, -1);
         QCOMPARE(p.leader_epoch, 1);
         QCOMPARE(p.replica_nodes, std::vector<std::int32_t>{1});
-        QVERIFY(p.isr_nodes.empty()); // KIP-966: the last member moves to the ELR.
+        VERIFY_EMPTY(p.isr_nodes); // KIP-966: the last member moves to the ELR.
         QCOMPARE(p.offline_replicas, std::vector<std::int32_t>{1});
         QCOMPARE(response.controller_id, -1);
     }
@@ -130,9 +130,9 @@ private slots:
         QCOMPARE(response.response.topics.size(), std::size_t{2});
         QCOMPARE(response.response.topics[0].error_code, code(ErrorCode::unknown_topic_or_partition));
         QCOMPARE(response.response.topics[1].error_code, code(ErrorCode::invalid_topic_exception));
-        QVERIFY(metadata_response(cluster.image(), request, request_context(false), 12).to_create.empty());
+        VERIFY_EMPTY(metadata_response(cluster.image(), request, request_context(false), 12).to_create);
         request.allow_auto_topic_creation = false;
-        QVERIFY(metadata_response(cluster.image(), request, request_context(true), 12).to_create.empty());
+        VERIFY_EMPTY(metadata_response(cluster.image(), request, request_context(true), 12).to_create);
         QCOMPARE(metadata_response(cluster.image(), request, request_context(true), 3).to_create.size(),
                  std::size_t{1});
     }
@@ -181,7 +181,7 @@ private slots:
         QCOMPARE(response.topics.at(0).partitions.size(), std::size_t{2000});
         QCOMPARE(response.next_cursor->partition_index, 2000);
         QCOMPARE(page(cluster, {"big"}, -5).topics.at(0).partitions.size(), std::size_t{1});
-        QVERIFY(page(cluster, {"big"}, 10, {{"big", 1'000'000}}).topics.at(0).partitions.empty());
+        VERIFY_EMPTY(page(cluster, {"big"}, 10, {{"big", 1'000'000}}).topics.at(0).partitions);
     }
     void fenced_brokers_are_described_on_request() {
         Cluster cluster;
@@ -211,9 +211,10 @@ private slots:
         for (const auto& topic : denied) {
             QCOMPARE(topic.error_code, code(ErrorCode::topic_authorization_failed));
             QCOMPARE(topic.topic_authorized_operations, not_requested);
-            QVERIFY(topic.partitions.empty());
+            VERIFY_EMPTY(topic.partitions);
         }
-        QVERIFY(denied.at(0).topic_id.is_zero() && !denied.at(2).name);
+        QVERIFY(denied.at(0).topic_id.is_zero());
+        QVERIFY(!denied.at(2).name);
         QCOMPARE(metadata_response(cluster.image(), {}, context, 12).response.topics.size(), 1U);
         wire::DescribeTopicPartitionsRequest paged;
         QCOMPARE(describe_topic_partitions(cluster.image(), paged, context).topics.size(), 1U);
@@ -271,7 +272,7 @@ private slots:
         QCOMPARE(respond().controller_id, 1);
         context.listener = "TLS";
         QCOMPARE(to_replicas(respond().topics.at(0).partitions.at(0).offline_replicas), ids({1, 2, 9}));
-        QVERIFY(describe_cluster(cluster.image(), {}, context).brokers.empty());
+        VERIFY_EMPTY(describe_cluster(cluster.image(), {}, context).brokers);
     }
     void a_cursor_points_into_the_requested_topics() {
         Cluster cluster;

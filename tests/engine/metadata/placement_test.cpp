@@ -31,7 +31,7 @@ private slots:
             base::Rng rng(seed);
             const auto all = brokers(9, 3);
             const auto placed = place_replicas(all, 30, 3, rng);
-            QVERIFY(placed.has_value());
+            QVERIFY(placed);
             for (const auto& replicas : *placed) {
                 std::set<std::string> racks;
                 for (const BrokerId id : replicas) racks.insert(rack_of(all, id));
@@ -52,9 +52,10 @@ private slots:
                     for (const BrokerId id : partition) ++held[id.value];
                 }
                 for (int id = 1; id <= 6; ++id) {
-                    QVERIFY2(led[id] >= 9 && led[id] <= 11, qPrintable(QString::number(led[id])));
-                    QVERIFY2(held[id] >= 9 * replicas && held[id] <= 11 * replicas,
-                             qPrintable(QString::number(held[id])));
+                    QCOMPARE_GE(led[id], 9);
+                    QCOMPARE_LE(led[id], 11);
+                    QCOMPARE_GE(held[id], 9 * replicas);
+                    QCOMPARE_LE(held[id], 11 * replicas);
                 }
             }
     }
@@ -89,7 +90,7 @@ private slots:
             for (const auto& replicas : *placed) {
                 QVERIFY(!all[static_cast<std::size_t>(replicas[0].value - 1)].fenced);
                 for (const BrokerId id : replicas)
-                    QVERIFY(id != BrokerId(2)); // Broker 5 is the live broker of that rack.
+                    QCOMPARE_NE(id, BrokerId(2)); // Broker 5 is the live broker of that rack.
             }
         }
     }
@@ -98,7 +99,7 @@ private slots:
         const std::vector<UsableBroker> all{
             {BrokerId(1), {}, false}, {BrokerId(2), {}, false}, {BrokerId(3), {}, true}};
         const auto placed = place_replicas(all, 10, 3, rng);
-        QVERIFY(placed.has_value());
+        QVERIFY(placed);
         for (const auto& replicas : *placed) QCOMPARE(replicas[2], BrokerId(3));
     }
     void too_few_usable_brokers_is_an_error() {
@@ -116,7 +117,7 @@ private slots:
     }
     void the_same_seed_gives_the_same_placement() {
         base::Rng one(9), other(9);
-        QVERIFY(*place_replicas(brokers(6, 3), 20, 3, one) == *place_replicas(brokers(6, 3), 20, 3, other));
+        QCOMPARE(*place_replicas(brokers(6, 3), 20, 3, one), *place_replicas(brokers(6, 3), 20, 3, other));
     }
 };
 

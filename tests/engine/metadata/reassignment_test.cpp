@@ -175,7 +175,7 @@ private slots:
     void only_ongoing_reassignments_are_listed() {
         ReassignmentCluster cluster;
         cluster.create("still", 2, 2);
-        QVERIFY(cluster.core.list_reassignments({}).topics.empty());
+        VERIFY_EMPTY(cluster.core.list_reassignments({}).topics);
         cluster.reassign(Numbers{4, 2, 3});
         const auto all = cluster.core.list_reassignments({});
         QCOMPARE(all.topics.size(), std::size_t{1});
@@ -186,7 +186,7 @@ private slots:
         auto& topic = named.topics.emplace().emplace_back();
         topic.name = "still";
         topic.partition_indexes = {0, 7};
-        QVERIFY(cluster.core.list_reassignments(named).topics.empty());
+        VERIFY_EMPTY(cluster.core.list_reassignments(named).topics);
     }
     void a_removal_that_waits_for_a_replica_is_listed_too() {
         ReassignmentCluster cluster;
@@ -240,7 +240,7 @@ private slots:
         QVERIFY(!cluster.core.tick(cluster.now));
         cluster.now += std::chrono::seconds(5);
         const auto balanced = cluster.core.tick(cluster.now);
-        QVERIFY(balanced.has_value());
+        QVERIFY(balanced);
         QCOMPARE(balanced->response.fenced, base::no_broker);
         cluster.write(balanced->records);
         QCOMPARE(cluster.p().leader, BrokerId(2));

@@ -35,11 +35,12 @@ private slots:
             MetadataRecord record = decoded->record;
             const auto expected = support::parse_json(v.json);
             const auto actual = support::parse_json(wire::to_json(as_message(record), v.version));
-            QVERIFY(expected && actual);
+            QVERIFY(expected);
+            QVERIFY(actual);
             const auto difference = support::difference(*expected, *actual);
             QVERIFY2(!difference, (v.name + " " + difference.value_or("")).c_str());
         }
-        QVERIFY(lines > 130);
+        QCOMPARE_GT(lines, 130);
     }
     void a_truncated_or_overlong_record_is_rejected() {
         for (const auto& v : support::read_message_vectors()) {

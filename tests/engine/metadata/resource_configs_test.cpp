@@ -68,7 +68,7 @@ private slots:
         QCOMPARE(set(cluster, one_group, "readers", "retention.ms", "1"), ErrorCode::invalid_config);
         QCOMPARE(set(cluster, one_group, "", key, "50000"), ErrorCode::invalid_request);
         QCOMPARE(set(cluster, one_group, "readers", key, {}), ErrorCode::none);
-        QVERIFY(cluster.image().configs_of(one_group, "readers").empty());
+        VERIFY_EMPTY(cluster.image().configs_of(one_group, "readers"));
     }
 
     void streams_group_configs_stay_within_the_bounds_of_the_broker() {

@@ -63,8 +63,9 @@ private slots:
             for (const RecordToWrite& r : records) bytes += encode_record(r).size();
         });
         qInfo("%zu bytes", bytes);
-        QVERIFY(bytes < 8u << 20U); // Fits in one batch of the metadata log.
-        QVERIFY(decided < 60'000 && applied < 60'000);
+        QCOMPARE_LT(bytes, 8u << 20U); // Fits in one batch of the metadata log.
+        QCOMPARE_LT(decided, 60'000);
+        QCOMPARE_LT(applied, 60'000);
         QVERIFY(!broken_invariant(cluster.image()));
     }
     void a_thousand_topics_are_created_in_one_controller_operation() {
@@ -75,7 +76,7 @@ private slots:
         });
         LargeClusterFixture::milliseconds("apply them", [&] { cluster.apply(records); });
         QCOMPARE(cluster.image().topics().size(), std::size_t{1000});
-        QVERIFY(took < 60'000);
+        QCOMPARE_LT(took, 60'000);
     }
     void fencing_a_broker_without_partitions_is_cheap() {
         LargeClusterFixture cluster;
@@ -85,11 +86,11 @@ private slots:
             for (int i = 0; i < 100; ++i) {
                 cluster.core.connection_lost(BrokerId(10), cluster.now);
                 const auto fenced = cluster.core.tick(cluster.now + std::chrono::milliseconds(50));
-                QVERIFY(fenced.has_value());
+                QVERIFY(fenced);
                 QCOMPARE(fenced->records.size(), std::size_t{1});
             }
         });
-        QVERIFY(idle < 1000); // For all one hundred runs.
+        QCOMPARE_LT(idle, 1000); // For all one hundred runs.
         std::vector<RecordToWrite> records;
         cluster.core.connection_lost(BrokerId(1), cluster.now);
         cluster.now += std::chrono::milliseconds(50);
@@ -99,8 +100,8 @@ private slots:
                 cluster.apply(fenced->records);
             }
         });
-        QVERIFY(records.size() > partitions / 4);
-        QVERIFY(busy < 60'000);
+        QCOMPARE_GT(records.size(), partitions / 4);
+        QCOMPARE_LT(busy, 60'000);
         QVERIFY(!broken_invariant(cluster.image()));
     }
 };

@@ -111,7 +111,7 @@ private slots:
 
     void users_are_described_with_their_mechanisms() {
         Cluster cluster;
-        QVERIFY(describe(cluster).results.empty());
+        VERIFY_EMPTY(describe(cluster).results);
         upsert(cluster, "bob", sha512, 8192);
         upsert(cluster, "alice");
         upsert(cluster, "alice", sha512);
@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(some.results[0].error_code, code(kafka::ErrorCode::duplicate_resource));
         QCOMPARE(some.results[1].error_code, std::int16_t{0});
         QCOMPARE(some.results[2].error_code, code(kafka::ErrorCode::resource_not_found));
-        QVERIFY(some.results[2].credential_infos.empty());
+        VERIFY_EMPTY(some.results[2].credential_infos);
     }
 
     void a_snapshot_includes_credentials() {

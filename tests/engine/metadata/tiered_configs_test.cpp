@@ -79,31 +79,32 @@ private slots:
 
     void the_brokers_supply_the_default_local_retention() {
         TieredController cluster;
-        QVERIFY(cluster.alter({{"log.local.retention.ms", "-1"}}, "").contains("as log.retention.ms value"));
+        VERIFY_CONTAINS(cluster.alter({{"log.local.retention.ms", "-1"}}, ""), "as log.retention.ms value");
         QCOMPARE(cluster.alter({{"log.local.retention.ms", "10"}}, ""), "");
         QCOMPARE(cluster.effective().local_retention_ms, 10);
-        QVERIFY(cluster.alter({{"retention.ms", "9"}}).startsWith("Invalid value 10 "));
+        VERIFY_STARTS_WITH(cluster.alter({{"retention.ms", "9"}}), "Invalid value 10 ");
     }
 
     void a_tiered_topic_is_never_compacted() {
         TieredController cluster;
-        QVERIFY(cluster.alter({{"cleanup.policy", "delete,compact"}}).contains("only supports"));
+        VERIFY_CONTAINS(cluster.alter({{"cleanup.policy", "delete,compact"}}), "only supports");
         QCOMPARE(cluster.create_tiered({{"cleanup.policy", ""}}), "");
         QCOMPARE(cluster.alter({{"log.cleanup.policy", "compact"}}, ""), "");
-        QVERIFY(cluster.effective().remote_storage_enable && !cluster.effective().cleanup_compact);
-        QVERIFY(cluster.create_tiered({}).contains("only supports"));
+        QVERIFY(cluster.effective().remote_storage_enable);
+        QVERIFY(!cluster.effective().cleanup_compact);
+        VERIFY_CONTAINS(cluster.create_tiered({}), "only supports");
     }
 
     void internal_topics_are_never_tiered() {
         TieredController cluster;
         for (const char* name : {"__share_group_state", "__remote_log_metadata"})
-            QVERIFY(cluster.create_tiered({}, name).contains("internal topic"));
+            VERIFY_CONTAINS(cluster.create_tiered({}, name), "internal topic");
     }
 
     void copying_stops_only_with_equal_retentions() {
         TieredController cluster;
-        QVERIFY(cluster.alter({{"remote.log.copy.disable", "true"}, {"local.retention.ms", "1"}})
-                    .contains("`local.retention.ms` and `retention.ms`"));
+        VERIFY_CONTAINS(cluster.alter({{"remote.log.copy.disable", "true"}, {"local.retention.ms", "1"}}),
+                        "`local.retention.ms` and `retention.ms`");
         QCOMPARE(cluster.alter({{"remote.log.copy.disable", "true"}}), "");
         QVERIFY(cluster.effective().remote_log_copy_disable);
     }
@@ -112,8 +113,8 @@ private slots:
         TieredController cluster;
         for (const QString& error : {cluster.alter({{"remote.storage.enable", "false"}}),
                                      cluster.alter({{"remote.storage.enable", ""}}), cluster.replace({})})
-            QVERIFY(error.endsWith("remote.log.delete.on.disable=true`."));
-        QVERIFY(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}}).startsWith("Unknown"));
+            VERIFY_ENDS_WITH(error, "remote.log.delete.on.disable=true`.");
+        VERIFY_STARTS_WITH(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}}), "Unknown");
         QCOMPARE(cluster.replace({{"remote.log.delete.on.disable", "true"}}), "");
         QCOMPARE(cluster.alter({{"remote.storage.enable", "true"}}), "");
     }
@@ -121,11 +122,11 @@ private slots:
     void msk_turns_tiering_off_for_good() {
         for (const char* version : {"2.8.2.tiered", "3.6.0", "4.1.x.kraft"}) {
             TieredController cluster(StaticConfig{{std::string(kafka_version_key), version}});
-            QVERIFY(cluster.replace({}).endsWith("remote.log.msk.disable.policy=Delete`."));
+            VERIFY_ENDS_WITH(cluster.replace({}), "remote.log.msk.disable.policy=Delete`.");
             QCOMPARE(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}}), "");
             QCOMPARE(cluster.replace({}), "");
-            QVERIFY(cluster.alter({{"remote.storage.enable", "true"}}).contains("cannot enable it again"));
-            QVERIFY(cluster.alter({{"cleanup.policy", "compact"}}).contains("does not support altering"));
+            VERIFY_CONTAINS(cluster.alter({{"remote.storage.enable", "true"}}), "cannot enable it again");
+            VERIFY_CONTAINS(cluster.alter({{"cleanup.policy", "compact"}}), "does not support altering");
             cluster.remove("t");
             cluster.create("t");
             QCOMPARE(cluster.alter({{"remote.storage.enable", "true"}, {"cleanup.policy", "delete"}}), "");
@@ -138,15 +139,15 @@ private slots:
             {"segment.bytes", 50'331'648}, {"segment.ms", 600'000}, {"retention.ms", 259'200'000}};
         for (const auto& [key, minimum] : minimums) {
             QCOMPARE(relaxed.alter({{key, std::to_string(minimum - 1)}}), "");
-            QVERIFY(strict.alter({{key, std::to_string(minimum - 1)}}).contains("must be at least"));
+            VERIFY_CONTAINS(strict.alter({{key, std::to_string(minimum - 1)}}), "must be at least");
             QCOMPARE(strict.alter({{key, std::to_string(minimum)}}), "");
         }
         QCOMPARE(strict.alter({{"retention.ms", "-1"}}), "");
     }
     void a_retention_of_zero_is_a_limit() {
         TieredController cluster, strict(StaticConfig{{std::string(msk_tiered_limits_key), "true"}});
-        QVERIFY(strict.alter({{"retention.ms", "0"}}).contains("must be at least"));
-        QVERIFY(cluster.alter({{"retention.ms", "0"}, {"local.retention.ms", "1"}}).contains("more than"));
+        VERIFY_CONTAINS(strict.alter({{"retention.ms", "0"}}), "must be at least");
+        VERIFY_CONTAINS(cluster.alter({{"retention.ms", "0"}, {"local.retention.ms", "1"}}), "more than");
         QCOMPARE(
             cluster.alter(
                 {{"retention.ms", "0"}, {"local.retention.ms", "0"}, {"remote.log.copy.disable", "true"}}),
@@ -170,10 +171,11 @@ private slots:
         TieredController cluster(StaticConfig{{std::string(kafka_version_key), "3.6.0"}});
         for (const char* ms : {"1", "2"}) QCOMPARE(cluster.alter({{"local.retention.ms", ms}}), "");
         cluster.create("compacted", 1, 1, {{"cleanup.policy", "compact"}});
-        QVERIFY(
-            cluster.alter({{"cleanup.policy", "delete"}}, "compacted").contains("does not support altering"));
-        QVERIFY(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}, {"cleanup.policy", "compact"}})
-                    .contains("does not support altering"));
+        VERIFY_CONTAINS(cluster.alter({{"cleanup.policy", "delete"}}, "compacted"),
+                        "does not support altering");
+        VERIFY_CONTAINS(
+            cluster.replace({{"remote.log.msk.disable.policy", "Delete"}, {"cleanup.policy", "compact"}}),
+            "does not support altering");
     }
 };
 

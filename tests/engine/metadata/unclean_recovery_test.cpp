@@ -87,7 +87,7 @@ private slots:
                         QVERIFY(cluster.leader() != damaged || std::ranges::count(running, damaged) == 0);
                     }
                 }
-                QVERIFY(cluster.leader() > 0);
+                QCOMPARE_GT(cluster.leader(), 0);
             } while (std::ranges::next_permutation(order).found);
         }
     }

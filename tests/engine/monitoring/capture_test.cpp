@@ -95,7 +95,8 @@ private slots:
         base::Rng rng(5);
         capture::ArmedRule rule{{}, {.when = api::FaultRule::When::percent, .amount = 20}};
         for (int i = 0; i < 10'000; ++i) rule.should_trigger(rng);
-        QVERIFY(rule.triggered > 1850 && rule.triggered < 2150);
+        QCOMPARE_GT(rule.triggered, 1850);
+        QCOMPARE_LT(rule.triggered, 2150);
     }
 };
 

@@ -75,7 +75,7 @@ private slots:
         });
         QCOMPARE(seen, "plain[]=1 spaced[x,}]=25 escaped[q\"\\\n]=-3 last[]=5 ");
         for (std::size_t size = 0; size < text.size(); ++size)
-            QVERIFY(metrics::read_scraped_page(std::string_view(text).substr(0, size)).empty());
+            VERIFY_EMPTY(metrics::read_scraped_page(std::string_view(text).substr(0, size)));
     }
 
     void every_naming_of_a_meter_gives_its_rate() {
@@ -93,8 +93,8 @@ private slots:
             const auto points = points_between(page(100, 50), page(600, 150));
             QCOMPARE(point_value(points, {"BytesOutPerSec", 1}), 50);
             QCOMPARE(point_value(points, {"BytesOutPerSec", 1, "orders"}), 10);
-            QVERIFY(points_between("", page(600, 150)).empty());
-            QVERIFY(points_between(page(600, 150), page(5, 5)).empty()); // The broker has restarted.
+            VERIFY_EMPTY(points_between("", page(600, 150)));
+            VERIFY_EMPTY(points_between(page(600, 150), page(5, 5))); // The broker has restarted.
         }
     }
 
@@ -106,7 +106,7 @@ private slots:
         };
         QCOMPARE(point_value(points_between(msk(1), msk(2)), {"ProduceTotalTimeMsMean", 1}), 2);
         QCOMPARE(point_value(points_between(msk(1), msk(2)), {"ProduceTotalTimeMsP99", 1}), 9);
-        QVERIFY(points_between(msk(2), msk(2)).empty());
+        VERIFY_EMPTY(points_between(msk(2), msk(2)));
         const auto strimzi = [](int count) {
             return fmt::format("{0}totaltimems_count{{request=\"Produce\"}} {1}\n"
                                "{0}totaltimems{{request=\"Produce\",quantile=\"0.50\"}} 3\n"
@@ -219,9 +219,8 @@ private slots:
     void stale_and_forbidden_data_has_no_points_but_a_reason() {
         using enum metrics::MissingMetric::Cause;
         api::RowStore rows = polled_rows();
-        QVERIFY(metrics::ExternalMetrics()
-                    .tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 10'000)
-                    .empty());
+        VERIFY_EMPTY(
+            metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 10'000));
         api::ExternalRow& external = *rows.cluster.external;
         external.data[api::DataKind::groups] = {api::Availability::not_authorized,
                                                 "GROUP_AUTHORIZATION_FAILED", 0, 0};
@@ -229,9 +228,8 @@ private slots:
         const auto points = metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         QCOMPARE(point_value(points, {"GlobalTopicCount"}), 1);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}), absent);
-        QVERIFY(metrics::explain_missing({"SumOffsetLag"}, external)
-                    .value()
-                    .message.ends_with("AUTHORIZATION_FAILED"));
+        VERIFY_ENDS_WITH(metrics::explain_missing({"SumOffsetLag"}, external).value().message,
+                         "AUTHORIZATION_FAILED");
         QCOMPARE(metrics::explain_missing({"CpuIdle"}, external).value().cause, needs_prometheus);
         QCOMPARE(metrics::explain_missing({"FetchThrottleTime"}, external).value().cause, not_measured);
         QVERIFY(!metrics::explain_missing({"LeaderCount"}, external));
@@ -253,7 +251,7 @@ private slots:
         (void)source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         mark_polled(rows, polled_at_ms + 1000);
         const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
-        QVERIFY(points.size() < 7000);
+        QCOMPARE_LT(points.size(), 7000);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "topic-1", "topic-1"}), 10);
         QCOMPARE(point_value(points, {"OffsetLag", 0, "topic-999", "topic-999", 9}), 999);
     }
@@ -261,7 +259,7 @@ private slots:
     void an_alarm_can_name_broker_zero() {
         const api::MonitoringSettings settings{
             .alarms = {{"zero", {"LeaderCount", api::Dimension::broker, metrics::broker_dimension(0)}}}};
-        QVERIFY(metrics::parse_settings(metrics::print_settings(settings)).value() == settings);
+        QCOMPARE(metrics::parse_settings(metrics::print_settings(settings)).value(), settings);
         QCOMPARE(metrics::dimensions_of({"LeaderCount", metrics::broker_dimension(0)}).at(0).second, "0");
     }
 };

@@ -74,8 +74,8 @@ private slots:
         waiting.add(100, 1, {});
         assigned.add(100, 1, {.fetch_version = 12});
         QCOMPARE(waiting.groups(100), std::vector<std::string>{"billing"});
-        QVERIFY(waiting.groups(301).empty());
-        QVERIFY(assigned.groups(100).empty());
+        VERIFY_EMPTY(waiting.groups(301));
+        VERIFY_EMPTY(assigned.groups(100));
     }
     void percentiles_are_accurate_to_one_percent_at_every_magnitude() {
         base::Rng rng(7);
@@ -87,8 +87,8 @@ private slots:
         std::ranges::sort(all);
         for (std::size_t rank = 1; rank <= all.size(); rank += 271) {
             const auto exact = static_cast<double>(all[rank - 1]);
-            QVERIFY(std::fabs(halves[0].percentile((static_cast<double>(rank) - 0.5) / 100'000) - exact) <=
-                    0.008 * exact);
+            QCOMPARE_LE(std::fabs(halves[0].percentile((static_cast<double>(rank) - 0.5) / 100'000) - exact),
+                        0.008 * exact);
         }
     }
 
@@ -152,7 +152,7 @@ private slots:
         report(metrics::RemoteLogSample{.size = 2000, .copy_lag_segments = 3, .copy_bytes = 1000});
         const api::Series copied{"RemoteCopyBytesPerSec", 1, "orders"};
         const auto point = std::ranges::find(aggregator.points(), copied, &api::Point::series);
-        QVERIFY(point != aggregator.points().end());
+        QCOMPARE_NE(point, aggregator.points().end());
         QCOMPARE(point->value, 100);
         QCOMPARE(metrics::find_metric(copied.metric)->min_monitoring_level(true),
                  api::MetricLevel::per_topic_per_broker);
@@ -219,13 +219,16 @@ private slots:
         const auto second = [&](double one, double two) {
             return evaluator.take({{{"CpuUser", 1}, one}, {{"CpuUser", 2}, two}}, 1);
         };
-        QVERIFY(!second(90, 0) && !second(60, 90));
-        QVERIFY(evaluator.status().state == api::AlarmState::ok);
+        QVERIFY(!second(90, 0));
+        QVERIFY(!second(60, 90));
+        QCOMPARE(evaluator.status().state, api::AlarmState::ok);
         QVERIFY(second(99, 70));
         QCOMPARE(evaluator.status().series.broker, 2);
         const std::vector<api::Point> up{{{"ActiveBrokerCount"}, 1}};
-        QVERIFY(!evaluator.take(up, 2) && !evaluator.take(up, 3) && evaluator.take(up, 4));
-        QVERIFY(evaluator.status().state == api::AlarmState::insufficient_data);
+        QVERIFY(!evaluator.take(up, 2));
+        QVERIFY(!evaluator.take(up, 3));
+        QVERIFY(evaluator.take(up, 4));
+        QCOMPARE(evaluator.status().state, api::AlarmState::insufficient_data);
     }
 
     void missing_data_is_treated_as_configured_and_an_outage_ends_no_alarm() {
@@ -312,7 +315,7 @@ private slots:
         QCOMPARE(registry.clients()[0].findings.size(), 6U);
         QCOMPARE(registry.clients()[1].findings.size(), 0U);
         for (int second = 0; second < 300; ++second) registry.tick({}, {}, 0);
-        QVERIFY(registry.clients().empty());
+        VERIFY_EMPTY(registry.clients());
     }
 
     void a_consumer_is_degraded_while_its_lag_grows_and_recovers() {
@@ -343,16 +346,16 @@ private slots:
         const std::vector<api::Client> clients = registry.clients();
         QCOMPARE(clients.size(), metrics::ClientRegistry::max_denied_clients);
         QCOMPARE(clients[0].health.state, api::ClientState::failing);
-        QVERIFY(clients[0].name.id.size() < 1000);
+        QCOMPARE_LT(clients[0].name.id.size(), 1000);
     }
 
     void settings_and_dashboards_round_trip_and_errors_give_a_position() {
         const api::MonitoringSettings settings{
             true, "/logs", {{"net", base::log::Level::debug}}, metrics::recommended_alarms()};
-        QVERIFY(*metrics::parse_settings(metrics::print_settings(settings)) == settings);
+        QCOMPARE(*metrics::parse_settings(metrics::print_settings(settings)), settings);
         const metrics::Dashboard board{
             "a \"board\"", {{"In", {"BytesInPerSec", api::Dimension::topic, 2}, api::Statistic::maximum}}};
-        QVERIFY(*metrics::parse_dashboard(metrics::print_dashboard(board)) == board);
+        QCOMPARE(*metrics::parse_dashboard(metrics::print_dashboard(board)), board);
         for (const auto& [text, place] :
              {std::pair("{\n\"name\": \"a\",\n}", "line 3:"),
               {R"({"name":"a","charts":[{"metric":"CpuUser"},{"metric":"Cpu"}]})", "charts[1].metric:"},

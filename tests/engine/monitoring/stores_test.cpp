@@ -95,7 +95,8 @@ private slots:
             const auto rows = [&](std::int64_t step) {
                 return database.number("SELECT count(*) FROM points WHERE step = ?", {step});
             };
-            QVERIFY(database.used() <= max_bytes && rows(60) > 24);
+            QCOMPARE_LE(database.used(), max_bytes);
+            QCOMPARE_GT(rows(60), 24);
             QCOMPARE(rows(1) == 2 && rows(10) == 25 && rows(60) == 30 * 24 + 2, max_bytes == 1 << 30);
         }
     }
@@ -109,8 +110,8 @@ private slots:
         QCOMPARE(first.events.at(0).line.text, "Line 4");
         QCOMPARE(store.read({.after = first.last}).events.size(), 3U);
         QCOMPARE(store.read({.limit = 1}).events.at(0).line.text, "Line 8");
-        QVERIFY(store.read({.level = base::log::Level::warn}).events.empty() &&
-                store.read({.node = "broker-2"}).events.empty());
+        VERIFY_EMPTY(store.read({.level = base::log::Level::warn}).events);
+        VERIFY_EMPTY(store.read({.node = "broker-2"}).events);
     }
 
     void each_kind_of_log_is_delivered_below_its_folder_whatever_the_arn() {
@@ -126,10 +127,10 @@ private slots:
         for (const auto& entry : std::filesystem::recursive_directory_iterator(path))
             if (entry.is_regular_file())
                 files.insert(entry.path().lexically_relative(path / "AWSLogs/000000000000"));
-        QVERIFY(files ==
-                (std::set<std::string>{
-                    "KafkaBrokerLogs/eu-west-1/c-id-1/1970-01-01-00/Broker-1_00-00_00000001.log.gz",
-                    "KafkaAuthorizerLogs/us-east-1/..-..-x/1970-01-01-00/Broker-2_00-00_00000002.log.gz"}));
+        QCOMPARE(files,
+                 (std::set<std::string>{
+                     "KafkaBrokerLogs/eu-west-1/c-id-1/1970-01-01-00/Broker-1_00-00_00000001.log.gz",
+                     "KafkaAuthorizerLogs/us-east-1/..-..-x/1970-01-01-00/Broker-2_00-00_00000002.log.gz"}));
     }
 
     void with_a_full_disk_nothing_is_written_and_series_are_served_from_memory() {
@@ -160,7 +161,7 @@ private slots:
         QCOMPARE(rows(), 0);
         disk.heal(path.parent_path());
         QTRY_COMPARE(warnings.load(), 0U);
-        QVERIFY(rows() >= 3);
+        QCOMPARE_GE(rows(), 3);
     }
 };
 

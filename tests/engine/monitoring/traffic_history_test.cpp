@@ -23,8 +23,8 @@ private slots:
         QCOMPARE(history.describe(60).traffic.at(0).records_rate, 20.0);
         for (int second = 0; second < 45; ++second) history.tick();
         QCOMPARE(history.describe(60).traffic.at(0).bytes_rate, 500.0);
-        QVERIFY(history.describe(15).traffic.empty());
-        QVERIFY(history.describe(INT32_MIN).traffic.empty());
+        VERIFY_EMPTY(history.describe(15).traffic);
+        VERIFY_EMPTY(history.describe(INT32_MIN).traffic);
     }
     void records_just_before_the_window_do_not_make_a_flow_active() {
         metrics::TrafficHistory history;
@@ -52,7 +52,7 @@ private slots:
         for (int i = 0; i < 6000; ++i) history.take(produced_by(std::to_string(i) + std::string(1000, 'x')));
         const api::TrafficResponse response = history.describe(60);
         QVERIFY(response.truncated);
-        QVERIFY(response.traffic.size() <= metrics::TrafficHistory::max_flows);
+        QCOMPARE_LE(response.traffic.size(), metrics::TrafficHistory::max_flows);
         QCOMPARE(response.traffic.front().client_id.size(), metrics::ClientSample::max_name_bytes);
         QCOMPARE(response.traffic.back().client_id, "steady");
     }

@@ -79,15 +79,18 @@ private slots:
     void a_request_converts_to_a_layout_and_back() {
         const msk::ClusterInfo info = described(usual_request());
         api::ClusterLayout layout = msk::layout_of(info);
-        QVERIFY(layout.azs.size() == 3 && layout.broker_count() == 6);
+        QCOMPARE(layout.azs.size(), 3);
+        QCOMPARE(layout.broker_count(), 6);
         QCOMPARE(layout.azs[2].brokers[1].storage_bytes, 42LL << 30);
-        QVERIFY(layout.listeners.iam && layout.listeners.scram && !layout.listeners.tls &&
-                !layout.listeners.plaintext);
+        QVERIFY(layout.listeners.iam);
+        QVERIFY(layout.listeners.scram);
+        QVERIFY(!layout.listeners.tls);
+        QVERIFY(!layout.listeners.plaintext);
         layout.listeners.plaintext = layout.listeners.tls = true;
         msk::Provisioned provisioned = *info.provisioned;
         msk::update_from_layout(provisioned, layout);
-        QVERIFY(provisioned.encryption.client_broker == msk::ClientBroker::tls_plaintext);
-        QVERIFY(msk::listeners_of(provisioned) == layout.listeners);
+        QCOMPARE(provisioned.encryption.client_broker, msk::ClientBroker::tls_plaintext);
+        QCOMPARE(msk::listeners_of(provisioned), layout.listeners);
     }
 
     void the_storage_mode_follows_the_layout() {
@@ -97,24 +100,24 @@ private slots:
         layout.tiered_storage.emplace();
         msk::update_from_layout(*info.provisioned, layout);
         QVERIFY(msk::layout_of(described(msk::request_of(info))).tiered_storage);
-        QVERIFY(msk::upgrade_versions("2.8.2.tiered").front() == "3.6.0");
+        QCOMPARE(msk::upgrade_versions("2.8.2.tiered").front(), "3.6.0");
     }
 
     void kafka_4_2_needs_express_brokers() {
-        QVERIFY(invalid_parameter(msk::version_path, "4.2.x.kraft") == "instanceType");
-        QVERIFY(msk::upgrade_versions("4.1.x.kraft", false).empty());
-        QVERIFY(msk::upgrade_versions("4.1.x.kraft", true) == std::vector<std::string>{"4.2.x.kraft"});
+        QCOMPARE(invalid_parameter(msk::version_path, "4.2.x.kraft"), "instanceType");
+        VERIFY_EMPTY(msk::upgrade_versions("4.1.x.kraft", false));
+        QCOMPARE(msk::upgrade_versions("4.1.x.kraft", true), std::vector<std::string>{"4.2.x.kraft"});
     }
 
     void a_validation_error_names_the_invalid_parameter() {
-        QVERIFY(invalid_parameter("numberOfBrokerNodes", 9).empty());
-        QVERIFY(invalid_parameter("numberOfBrokerNodes", 4) == "numberOfBrokerNodes");
-        QVERIFY(invalid_parameter("numberOfBrokerNodes", -3) == "numberOfBrokerNodes");
-        QVERIFY(invalid_parameter(msk::instance_type_path, "m5.large") == "instanceType");
+        VERIFY_EMPTY(invalid_parameter("numberOfBrokerNodes", 9));
+        QCOMPARE(invalid_parameter("numberOfBrokerNodes", 4), "numberOfBrokerNodes");
+        QCOMPARE(invalid_parameter("numberOfBrokerNodes", -3), "numberOfBrokerNodes");
+        QCOMPARE(invalid_parameter(msk::instance_type_path, "m5.large"), "instanceType");
         // Express brokers take no volume.
-        QVERIFY(invalid_parameter(msk::instance_type_path, "express.m7g.large") == "instanceType");
-        QVERIFY(invalid_parameter(msk::version_path, "9") == "kafkaVersion");
-        QVERIFY(invalid_parameter(msk::client_broker_path, "PLAINTEXT") == "encryptionInTransit");
+        QCOMPARE(invalid_parameter(msk::instance_type_path, "express.m7g.large"), "instanceType");
+        QCOMPARE(invalid_parameter(msk::version_path, "9"), "kafkaVersion");
+        QCOMPARE(invalid_parameter(msk::client_broker_path, "PLAINTEXT"), "encryptionInTransit");
     }
 
     void the_api_and_the_security_page_allow_the_same_listeners() {
@@ -140,7 +143,7 @@ private slots:
                      qPrintable(QString::number(bits)));
             allowed += page_allows && layout.listeners.plaintext && layout.listeners.scram;
         }
-        QVERIFY(allowed > 0);
+        QCOMPARE_GT(allowed, 0);
     }
 
     void an_exported_cluster_imports_unchanged() {
@@ -160,12 +163,14 @@ private slots:
             const auto imported = msk::import_text(text);
             QVERIFY2(imported && imported->warnings.empty() && imported->topics.size() == 1, text.c_str());
             const msk::ExportModel::Topic& topic = imported->topics[0];
-            QVERIFY(topic.name == "t" && topic.partitions == 5 && topic.replication_factor == 2 &&
-                    topic.configs == model.topics[0].configs);
-            QVERIFY(imported->acls == model.acls);
-            QVERIFY(imported->settings == model.settings);
+            QCOMPARE(topic.name, "t");
+            QCOMPARE(topic.partitions, 5);
+            QCOMPARE(topic.replication_factor, 2);
+            QCOMPARE(topic.configs, model.topics[0].configs);
+            QCOMPARE(imported->acls, model.acls);
+            QCOMPARE(imported->settings, model.settings);
             const msk::ClusterInfo again = described(imported->request);
-            QVERIFY(msk::layout_of(again) == msk::layout_of(info));
+            QCOMPARE(msk::layout_of(again), msk::layout_of(info));
             for (const char* path : {"tags.team", "provisioned.enhancedMonitoring",
                                      "provisioned.currentBrokerSoftwareInfo.kafkaVersion",
                                      "provisioned.brokerNodeGroupInfo.instanceType"})
@@ -175,7 +180,7 @@ private slots:
             // A truncated template either imports or fails with a message.
             for (std::size_t length = 0; length < text.size(); length += 7)
                 if (const auto part = msk::import_text(text.substr(0, length)); !part)
-                    QVERIFY(part.error().detail.ends_with('.'));
+                    VERIFY_ENDS_WITH(part.error().detail, '.');
         }
     }
 
@@ -184,29 +189,32 @@ private slots:
             *base::parse_object(R"({"clusterName": "s", "serverless": {}})"), {}, {{"t", 5, 3, {}}}};
         for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::cli, msk::Tool::boto3}) {
             const std::string text = msk::export_text(tool, model);
-            QVERIFY2(text.ends_with("--create --topic 't' --partitions 5\n") &&
-                         text.find("eplication") == text.npos,
-                     text.c_str());
+            VERIFY_ENDS_WITH(text, "--create --topic 't' --partitions 5\n");
+            VERIFY_NOT_CONTAINS(text, "eplication");
         }
     }
 
     void unresolved_values_are_reported() {
         const auto imported = msk::import_text(with_variables);
-        QVERIFY(imported && imported->warnings.size() == 1 &&
-                imported->warnings[0].find(": cluster_name") != std::string::npos);
+        QVERIFY(imported);
+        QCOMPARE(imported->warnings.size(), 1);
+        VERIFY_CONTAINS(imported->warnings[0], ": cluster_name");
         const api::ClusterLayout layout = msk::layout_of(described(imported->request));
-        QVERIFY(layout.azs.size() == 2 && layout.broker_count() == 4);
-        QVERIFY(base::text_at(imported->request, "provisioned.kafkaVersion") == "3.6.0");
+        QCOMPARE(layout.azs.size(), 2);
+        QCOMPARE(layout.broker_count(), 4);
+        QCOMPARE(base::text_at(imported->request, "provisioned.kafkaVersion"), "3.6.0");
     }
 
     void the_referenced_configuration_is_used_and_variables_are_substituted() {
         for (const std::string_view text : {terraform_with_two_configs, cloudformation_with_two_configs}) {
             const auto imported = msk::import_text(text);
-            QVERIFY(imported && imported->settings == (msk::Properties{{"num.partitions", "7"}}));
-            QVERIFY(base::text_at(imported->request, "clusterName") == "dev-shop");
-            QVERIFY(base::text_at(imported->request, "tags.t") == "a${b}");
+            QVERIFY(imported);
+            QCOMPARE(imported->settings, (msk::Properties{{"num.partitions", "7"}}));
+            QCOMPARE(base::text_at(imported->request, "clusterName"), "dev-shop");
+            QCOMPARE(base::text_at(imported->request, "tags.t"), "a${b}");
             // One note is the default broker count.
-            QVERIFY(imported->topics.empty() && imported->warnings.size() == 2);
+            VERIFY_EMPTY(imported->topics);
+            QCOMPARE(imported->warnings.size(), 2);
         }
     }
 
@@ -214,9 +222,10 @@ private slots:
         const auto imported = msk::import_text(
             "resource \"aws_msk_cluster\" \"x\" {\n broker_node_group_info {\n ebs_volume_size = 55\n }\n"
             " dynamic \"client_authentication\" {\n for_each = [1]\n }\n}\n");
-        QVERIFY(imported && imported->warnings.size() == 2);
-        QVERIFY(imported->warnings[0].ends_with("apply: dynamic.client_authentication (line 5)."));
-        QVERIFY(imported->warnings[1].starts_with("Line 1: Three brokers"));
+        QVERIFY(imported);
+        QCOMPARE(imported->warnings.size(), 2);
+        VERIFY_ENDS_WITH(imported->warnings[0], "apply: dynamic.client_authentication (line 5).");
+        VERIFY_STARTS_WITH(imported->warnings[1], "Line 1: Three brokers");
         QCOMPARE(base::number_at(base::object_at(imported->request, "provisioned"), msk::volume_size_path),
                  55);
     }
@@ -252,10 +261,10 @@ private slots:
         QFETCH(QByteArray, text);
         QFETCH(QString, expected);
         const auto imported = msk::import_text(text.toStdString());
-        QVERIFY(!imported || imported->warnings.size() == 1);
+        if (imported) QCOMPARE(imported->warnings.size(), 1);
         const QString message =
             QString::fromStdString(imported ? imported->warnings[0] : imported.error().detail);
-        QVERIFY2(message.contains(expected), qPrintable(message));
+        VERIFY_CONTAINS(message, expected);
     }
 
     void endlessly_nested_input_is_rejected() {
@@ -269,8 +278,8 @@ private slots:
         msk::Rates rates = msk::default_rates();
         QCOMPARE(*msk::total_of(msk::serverless_monthly_cost(usage, rates)), 730 * (0.75 + 100 * 0.0015));
         rates.erase("kafka.m5.large");
-        QVERIFY(!msk::total_of(msk::provisioned_monthly_cost(usage, rates)) &&
-                !msk::break_even(usage, rates));
+        QVERIFY(!msk::total_of(msk::provisioned_monthly_cost(usage, rates)));
+        QVERIFY(!msk::break_even(usage, rates));
         rates["kafka.m5.large"] = 1;
         QCOMPARE(*msk::total_of(msk::provisioned_monthly_cost(usage, rates)), 3 * 730.0);
     }
@@ -363,7 +372,7 @@ private slots:
         const double tiered_total = report(0, 0).at("provisioned").at("total").as_double();
         topic.remote_storage = false;
         QCOMPARE(report(0, 0).at("provisioned").at("total").as_double(), tiered_total - 100 * 0.06);
-        QVERIFY(!report(0, 0).contains("tieredStorage"));
+        VERIFY_NOT_CONTAINS(report(0, 0), "tieredStorage");
     }
 
     void both_options_cost_the_same_at_the_break_even_point() {
@@ -374,7 +383,7 @@ private slots:
         const double provisioned = *msk::total_of(msk::provisioned_monthly_cost(usage, rates));
         QCOMPARE(provisioned, *msk::total_of(msk::serverless_monthly_cost(usage, rates)));
         usage.follower_fetching = true;
-        QVERIFY(*msk::total_of(msk::provisioned_monthly_cost(usage, rates)) < provisioned);
+        QCOMPARE_LT(*msk::total_of(msk::provisioned_monthly_cost(usage, rates)), provisioned);
     }
 };
 

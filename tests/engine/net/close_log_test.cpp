@@ -24,7 +24,7 @@ private slots:
         QCOMPARE(lines.size(), net::CloseLog::max_lines_per_window + 1);
         QCOMPARE(lines.front(),
                  std::string("PLAINTEXT: closing the connection from 127.0.0.1:4711: it was idle"));
-        QVERIFY(lines.back().find("its login failed (5 earlier closes") != std::string::npos);
+        VERIFY_CONTAINS(lines.back(), "its login failed (5 earlier closes");
     }
 };
 

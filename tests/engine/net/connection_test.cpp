@@ -59,7 +59,7 @@ private slots:
             for (char& c : body) c = static_cast<char>(rng.next());
             const auto sending =
                 std::async(std::launch::async, [&] { return client.send(frame(body) + frame("x")); });
-            QVERIFY(client.receive_frame() == body);
+            QCOMPARE(client.receive_frame(), body);
             QCOMPARE(client.receive_frame(), std::string("x"));
         }
     }
@@ -85,8 +85,8 @@ private slots:
             "head" + content.mid(1000, 2'500'000).toStdString() + content.mid(5, 10).toStdString() + "tail";
         for (int i = 0; i < 3; ++i) {
             QVERIFY(client.send(frame("request") + frame("request")));
-            QVERIFY(client.receive_frame() == expected);
-            QVERIFY(client.receive_frame() == expected);
+            QCOMPARE(client.receive_frame(), expected);
+            QCOMPARE(client.receive_frame(), expected);
         }
     }
 
@@ -113,7 +113,7 @@ private slots:
             sent += frame(std::string(size, static_cast<char>('a' + i % 26)));
         }
         const auto sending = std::async(std::launch::async, [&] { return client.send(sent); });
-        QVERIFY(client.receive(sent.size()) == sent);
+        QCOMPARE(client.receive(sent.size()), sent);
     }
 
     void modifying_a_frame_does_not_affect_adjacent_frames() {
@@ -215,7 +215,7 @@ private slots:
         server.loop().run([&] { server.listener().close(net::CloseKind::reset); });
         char byte = 0;
         QVERIFY(crashed.readable(10'000));
-        QVERIFY(recv(crashed.fd(), &byte, 1, 0) < 0);
+        QCOMPARE_LT(recv(crashed.fd(), &byte, 1, 0), 0);
         QCOMPARE(errno, ECONNRESET);
     }
 
@@ -248,7 +248,7 @@ private slots:
         const auto start = std::chrono::steady_clock::now();
         QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
         for (const char* body : {"1", "2", "3"}) QCOMPARE(client.receive_frame(), std::string(body));
-        QVERIFY(std::chrono::steady_clock::now() - start >= 60ms);
+        QCOMPARE_GE(std::chrono::steady_clock::now() - start, 60ms);
     }
 
     void an_exclusive_request_overlaps_neither_earlier_nor_later_requests() {
@@ -288,7 +288,7 @@ private slots:
             config);
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
-        QTRY_VERIFY(dispatched >= 2);
+        QTRY_COMPARE_GE(dispatched, 2);
         int seen = 0;
         server.loop().run([&] {
             seen = dispatched;
@@ -321,7 +321,7 @@ private slots:
             hold = false;
             for (auto& exchange : waiting) exchange.respond(buffers_of("request"));
         });
-        QVERIFY(client.receive(sent.size()) == sent);
+        QCOMPARE(client.receive(sent.size()), sent);
         server.loop().run([&] { waiting.clear(); });
     }
 };

@@ -122,7 +122,7 @@ private slots:
             node.on_loop([&] { count = steps.taken; });
             return count;
         };
-        QTRY_VERIFY(taken() > 2);
+        QTRY_COMPARE_GT(taken(), 2);
         node.on_loop([&] { node.gate->close(); });
         const int frozen_at = taken();
         // Wait for a later timer, so that the coroutine's timer has certainly expired.
@@ -137,7 +137,7 @@ private slots:
         QTRY_VERIFY(passed());
         QCOMPARE(taken(), frozen_at);
         node.on_loop([&] { node.gate->open(); });
-        QTRY_VERIFY(taken() > frozen_at + 1);
+        QTRY_COMPARE_GT(taken(), frozen_at + 1);
         node.on_loop([&] {
             timer.cancel();
             node.gate->kill();
@@ -202,7 +202,7 @@ private slots:
             return text;
         };
         QTRY_COMPARE(all(), std::string("quick slow"));
-        QVERIFY(written - requested_at >= 30ms);
+        QCOMPARE_GE(written - requested_at, 30ms);
         node.on_loop([&] { node.gate->kill(); });
     }
 

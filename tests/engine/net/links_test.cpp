@@ -90,7 +90,8 @@ private slots:
             QVERIFY(delay == 0ms || delay >= 200ms);
             if (delay > 0ms) ++delayed;
         }
-        QVERIFY2(delayed > 140 && delayed < 260, std::to_string(delayed).c_str());
+        QCOMPARE_GT(delayed, 140);
+        QCOMPARE_LT(delayed, 260);
     }
 
     void the_same_seed_loses_the_same_packets() {

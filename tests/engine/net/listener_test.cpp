@@ -71,7 +71,7 @@ private slots:
         RawClient client(server.endpoint());
         QVERIFY(client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n"));
         QVERIFY(client.ended());
-        QVERIFY(log.contains("an HTTP request"));
+        VERIFY_CONTAINS(log, "an HTTP request");
         QCOMPARE(log.above_debug(), 1);
         verify_echo(server.endpoint());
     }
@@ -82,7 +82,7 @@ private slots:
         RawClient client(server.endpoint());
         QVERIFY(client.send(std::string("\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03", 11)));
         QVERIFY(client.ended());
-        QVERIFY(log.contains("a TLS ClientHello"));
+        VERIFY_CONTAINS(log, "a TLS ClientHello");
         QCOMPARE(log.above_debug(), 1);
     }
 
@@ -112,7 +112,7 @@ private slots:
             QVERIFY(clients.back()->send(std::string("\x06\x00\x00\x00", 4) + std::string(1000, 'x')));
         }
         for (std::uint64_t all = 0; all < 100 * 1004;) all = server.counters().bytes_in;
-        QVERIFY(resident_kb() - before < 20'000 * overhead);
+        QCOMPARE_LT(resident_kb() - before, 20'000 * overhead);
         clients.clear();
         for (std::size_t open = 1; open != 0;) open = server.counters().connections;
     }
@@ -129,7 +129,7 @@ private slots:
             if (rng.chance(1, 2)) client.shutdown_write_side();
         }
         verify_echo(server.endpoint());
-        QVERIFY(log.above_debug() <= 30); // The rate limit is 10 lines in 10 s.
+        QCOMPARE_LE(log.above_debug(), 30); // The rate limit is 10 lines in 10 s.
     }
 
     void truncated_frames_are_never_dispatched() {
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(clients[1999]->send(frame("x")));
         QCOMPARE(clients[1999]->receive_frame(), std::string("x"));
         QCOMPARE(server.counters().connections, std::size_t{2000});
-        QVERIFY(resident_kb() - before < 30'000 * overhead);
+        QCOMPARE_LT(resident_kb() - before, 30'000 * overhead);
         verify_echo(server.endpoint());
         clients.clear();
         for (std::size_t open = 1; open != 0;) open = server.counters().connections;
@@ -211,7 +211,7 @@ private slots:
         RawClient never(server.endpoint());
         QVERIFY(never.send(requests));
         for (int closed = 0; closed == 0;) server.loop().run([&] { closed = server.closed; });
-        QVERIFY(server.counters().bytes_out < 64u * large.size() * 2);
+        QCOMPARE_LT(server.counters().bytes_out, 64u * large.size() * 2);
         verify_large_echo(server.endpoint());
     }
 
@@ -236,8 +236,8 @@ private slots:
         config.endpoint = server.endpoint();
         const auto second = net::Listener::open(server.loop(), config, server);
         QVERIFY(second.has_error());
-        QVERIFY(second.error().detail.find(server.endpoint().text()) != std::string::npos);
-        QVERIFY(second.error().detail.find("another program listens there") != std::string::npos);
+        VERIFY_CONTAINS(second.error().detail, server.endpoint().text());
+        VERIFY_CONTAINS(second.error().detail, "another program listens there");
         QVERIFY(!net::can_bind(server.endpoint()));
         config.endpoint = {"192.0.2.1", 9092};
         QVERIFY(net::Listener::open(server.loop(), config, server).has_error());

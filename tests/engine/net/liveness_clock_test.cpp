@@ -32,18 +32,18 @@ private slots:
         LivenessClockFixture rig;
         Participant thread(rig.clock);
         rig.run(thread, 10s);
-        QVERIFY(rig.elapsed() == 10s);
-        QVERIFY(rig.clock.stalled() == 0s);
+        QCOMPARE(rig.elapsed(), 10s);
+        QCOMPARE(rig.clock.stalled(), 0s);
     }
     void a_stopped_process_loses_no_more_than_the_tolerance() {
         LivenessClockFixture rig;
         Participant thread(rig.clock);
         thread.check_in(rig.real->now() + 200ms);
         rig.real->advance(30s);
-        QVERIFY(rig.elapsed() == tolerance);
+        QCOMPARE(rig.elapsed(), tolerance);
         rig.run(thread, 1s);
-        QVERIFY(rig.elapsed() == tolerance + 1s);
-        QVERIFY(rig.clock.real_time_of(rig.clock.now() + 1s) == rig.real->now() + 1s);
+        QCOMPARE(rig.elapsed(), tolerance + 1s);
+        QCOMPARE(rig.clock.real_time_of(rig.clock.now() + 1s), rig.real->now() + 1s);
     }
     void it_keeps_moving_under_constant_overload() {
         LivenessClockFixture rig;
@@ -52,25 +52,25 @@ private slots:
             thread.check_in_busy();
             rig.real->advance(500ms);
         }
-        QVERIFY(rig.elapsed() == 10 * tolerance);
+        QCOMPARE(rig.elapsed(), 10 * tolerance);
     }
     void the_liveness_clock_is_monotonic() {
         LivenessClockFixture rig;
         Participant thread(rig.clock);
         thread.check_in(rig.real->now() + 200ms);
         rig.real->advance(210ms);
-        QVERIFY(rig.elapsed() == 210ms);
+        QCOMPARE(rig.elapsed(), 210ms);
         rig.real->advance(5s);
-        QVERIFY(rig.elapsed() == 200ms + tolerance);
+        QCOMPARE(rig.elapsed(), 200ms + tolerance);
     }
     void idle_threads_are_probed_only_after_a_stall() {
         LivenessClockFixture rig;
         Participant thread(rig.clock);
-        QVERIFY(thread.check_in(rig.real->now() + 1s) == rig.real->now() + 1s);
+        QCOMPARE(thread.check_in(rig.real->now() + 1s), rig.real->now() + 1s);
         rig.real->advance(2s);
-        QVERIFY(thread.check_in(rig.real->now() + 1s) == rig.real->now() + tolerance);
+        QCOMPARE(thread.check_in(rig.real->now() + 1s), rig.real->now() + tolerance);
         rig.run(thread, net::LivenessClock::probe_period);
-        QVERIFY(thread.check_in(rig.real->now() + 1s) == rig.real->now() + 1s);
+        QCOMPARE(thread.check_in(rig.real->now() + 1s), rig.real->now() + 1s);
     }
     void a_starved_thread_stops_the_clock_for_the_others() {
         LivenessClockFixture rig;
@@ -78,8 +78,8 @@ private slots:
         Participant starved(rig.clock, [&] { return (rig.real->now() - rig.start) / 300ms * 1ms; });
         starved.check_in_busy();
         rig.run(healthy, 10s);
-        QVERIFY(rig.elapsed() == tolerance);
-        QVERIFY(rig.clock.real_time_of(rig.clock.now() + 1us) >= rig.real->now() + 1ms);
+        QCOMPARE(rig.elapsed(), tolerance);
+        QCOMPARE_GE(rig.clock.real_time_of(rig.clock.now() + 1us), rig.real->now() + 1ms);
     }
     void a_blocked_thread_does_not_stop_the_clock() {
         LivenessClockFixture rig;
@@ -87,8 +87,8 @@ private slots:
         Participant blocked(rig.clock, [] { return base::Duration(1ms); });
         blocked.check_in_busy();
         rig.run(healthy, 10s);
-        QVERIFY(rig.elapsed() > 9s);
-        QVERIFY(rig.clock.stalled() >= net::LivenessClock::blocked_after);
+        QCOMPARE_GT(rig.elapsed(), 9s);
+        QCOMPARE_GE(rig.clock.stalled(), net::LivenessClock::blocked_after);
     }
     void a_stopped_process_does_not_make_a_thread_look_blocked() {
         LivenessClockFixture rig;
@@ -99,7 +99,7 @@ private slots:
             rig.real->advance(30s);
             first.check_in(base::Instant::max());
         }
-        QVERIFY(rig.elapsed() == tolerance);
+        QCOMPARE(rig.elapsed(), tolerance);
     }
     void a_timeout_does_not_fire_before_a_queued_message_is_handled() {
         net::Loop loop("loop-0", std::make_shared<net::LivenessClock>(), net::LivenessRole::participant);

@@ -77,7 +77,7 @@ private slots:
             again();
         });
         loop.start();
-        QVERIFY(flushed.get_future().wait_for(10s) == std::future_status::ready);
+        QCOMPARE(flushed.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
     }
 
@@ -110,7 +110,7 @@ private slots:
             });
         });
         loop.start();
-        QVERIFY(done.get_future().wait_for(10s) == std::future_status::ready);
+        QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
         QCOMPARE(order, std::string("124"));
     }
@@ -127,7 +127,7 @@ private slots:
         timer.set({}, tick);
         QCOMPARE(fired, 0);
         loop.start();
-        QVERIFY(done.get_future().wait_for(10s) == std::future_status::ready);
+        QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
         QCOMPARE(fired, 5);
     }
@@ -147,7 +147,7 @@ private slots:
             1h);
         other.set(now + 20ms, [&] { order += "other "; });
         loop.start();
-        QVERIFY(done.get_future().wait_for(10s) == std::future_status::ready);
+        QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
         QCOMPARE(order, std::string("other patient"));
     }
@@ -160,8 +160,8 @@ private slots:
         patient.set(at, [&] { fired_at.set_value(std::chrono::steady_clock::now()); }, 15ms);
         loop.start();
         auto when = fired_at.get_future();
-        QVERIFY(when.wait_for(10s) == std::future_status::ready);
-        QVERIFY(when.get() >= at);
+        QCOMPARE(when.wait_for(10s), std::future_status::ready);
+        QCOMPARE_GE(when.get(), at);
     }
 
     void a_cancelled_timer_does_not_wake_the_loop() {
@@ -182,7 +182,7 @@ private slots:
         loop.start();
         const long sleeps = woken.get_future().get();
         loop.stop();
-        QVERIFY(sleeps <= 1); // A loop that is preempted until the timer is due does not sleep.
+        QCOMPARE_LE(sleeps, 1); // A loop that is preempted until the timer is due does not sleep.
     }
 
     void turn_time_is_not_before_the_deadline_of_the_timer_that_fired() {
@@ -211,8 +211,8 @@ private slots:
             // not.
             loop.at_turn_end(TurnEnd::flush, [&] { loop.post([&] { next.set_value(loop.turn_time()); }); });
         });
-        QVERIFY(next.get_future().get() > first);
-        QVERIFY(again == first);
+        QCOMPARE_GT(next.get_future().get(), first);
+        QCOMPARE(again, first);
     }
 
     void an_idle_loop_sleeps_until_its_next_timer() {
@@ -229,7 +229,7 @@ private slots:
                 woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
             });
         });
-        QVERIFY(woken.get_future().get() <= 2);
+        QCOMPARE_LE(woken.get_future().get(), 2);
     }
 };
 

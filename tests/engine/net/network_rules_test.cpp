@@ -15,19 +15,17 @@ private slots:
     void unset_rules_allow_all_and_an_empty_rule_list_denies_all() {
         NetworkRules rules;
         QVERIFY(rules.admit("192.0.2.7", 9092));
-        QVERIFY(rules.set(std::vector<NetworkRule>()).has_value());
+        QVERIFY(rules.set(std::vector<NetworkRule>()));
         QVERIFY(!rules.admit("127.0.0.1", 9092));
         QCOMPARE(rules.refused(), std::uint64_t{1});
-        QVERIFY(rules.set({}).has_value());
+        QVERIFY(rules.set({}));
         QVERIFY(rules.admit("127.0.0.1", 9092));
     }
 
     void a_rule_admits_only_its_address_range_and_ports() {
         NetworkRules rules;
-        QVERIFY(
-            rules
-                .set({{{"127.10.0.0/15", 9092, 9094}, {"2001:db8::/33", 0, 65535}, {"10.0.0.5", 9096, 9096}}})
-                .has_value());
+        QVERIFY(rules.set(
+            {{{"127.10.0.0/15", 9092, 9094}, {"2001:db8::/33", 0, 65535}, {"10.0.0.5", 9096, 9096}}}));
         for (const auto& [address, port, admitted] : {std::tuple{"127.10.0.1", 9092, true},
                                                       {"127.11.255.255", 9094, true},
                                                       {"127.12.0.0", 9092, false},
@@ -47,9 +45,9 @@ private slots:
     void unchanged_rules_keep_their_counters() {
         NetworkRules rules;
         const NetworkRule home("127.0.0.0/8", 0, 65535);
-        QVERIFY(rules.set({{home}}).has_value());
+        QVERIFY(rules.set({{home}}));
         QVERIFY(rules.admit("127.0.0.1", 1));
-        QVERIFY(rules.set({{NetworkRule("10.0.0.0/8", 0, 65535), home}}).has_value());
+        QVERIFY(rules.set({{NetworkRule("10.0.0.0/8", 0, 65535), home}}));
         QCOMPARE(rules.counts()[1].admitted, std::uint64_t{1});
     }
 
@@ -64,14 +62,14 @@ private slots:
 
     void an_invalid_rule_is_rejected_and_changes_nothing() {
         NetworkRules rules;
-        QVERIFY(rules.set({{NetworkRule("127.0.0.0/8", 0, 65535)}}).has_value());
+        QVERIFY(rules.set({{NetworkRule("127.0.0.0/8", 0, 65535)}}));
         for (const char* text :
              {"", "127.0.0/8", "127.0.0.0/33", "127.0.0.0/", "::1/129", "127.0.0.0/8:9096-9092",
               "127.0.0.0/8:70000", "127.0.0.0/8:x", "localhost", "127.0.0.0/-1"}) {
             const auto rule = net::parse_network_rule(text);
             const auto set = rule ? rules.set({{*rule}}) : base::Result<>(rule.error());
             QVERIFY2(!set, text);
-            QVERIFY(set.error().detail.find("127.10.0.0/16:9092-9096") != std::string::npos);
+            VERIFY_CONTAINS(set.error().detail, "127.10.0.0/16:9092-9096");
         }
         QVERIFY(rules.admit("127.0.0.1", 9092));
     }
@@ -79,14 +77,13 @@ private slots:
     void a_listener_applies_rule_changes_immediately() {
         net::ListenerConfig config;
         config.rules = std::make_shared<NetworkRules>();
-        QVERIFY(config.rules->set({{NetworkRule("192.0.2.0/24", 0, 65535)}}).has_value());
+        QVERIFY(config.rules->set({{NetworkRule("192.0.2.0/24", 0, 65535)}}));
         const auto rules = config.rules;
         Server server(Server::echo, config);
         RawClient denied(server.endpoint());
         QVERIFY(denied.ended());
         QCOMPARE(server.counters().refused, std::uint64_t{1});
-        QVERIFY(rules->set({{NetworkRule("127.0.0.1", server.endpoint().port, server.endpoint().port)}})
-                    .has_value());
+        QVERIFY(rules->set({{NetworkRule("127.0.0.1", server.endpoint().port, server.endpoint().port)}}));
         RawClient allowed(server.endpoint());
         QVERIFY(allowed.send(frame("hello")));
         QCOMPARE(allowed.receive_frame(), std::string("hello"));
@@ -102,12 +99,14 @@ private slots:
         };
         QVERIFY(allows("127.0.0.1", {"subnet-2", {"sg-other", "sg-app"}}, 9098));
         QVERIFY(!allows("127.0.0.1", {"subnet-2", {"sg-app"}}, 9096));
-        QVERIFY(allows("127.0.0.1", {"subnet-1", {}}, 9096) && !allows("127.0.0.1", {"subnet-1", {}}, 9098));
-        QVERIFY(allows("192.0.2.7", {}, 9194) && !allows("192.0.2.8", {}, 9194));
+        QVERIFY(allows("127.0.0.1", {"subnet-1", {}}, 9096));
+        QVERIFY(!allows("127.0.0.1", {"subnet-1", {}}, 9098));
+        QVERIFY(allows("192.0.2.7", {}, 9194));
+        QVERIFY(!allows("192.0.2.8", {}, 9194));
         QCOMPARE(policy.missing_rule("127.0.0.1", {"subnet-2", {"sg-other"}}, 9098),
                  std::string("no inbound rule of sg-msk allows TCP port 9098 from 10.0.2.254 in subnet-2 or "
                              "from sg-other"));
-        QVERIFY(net::IngressPolicy().missing_rule("192.0.2.8", {}, 9194).empty());
+        VERIFY_EMPTY(net::IngressPolicy().missing_rule("192.0.2.8", {}, 9194));
     }
 
     void connections_per_address_are_limited() {

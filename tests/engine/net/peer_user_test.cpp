@@ -32,20 +32,20 @@ class PeerUserTest : public QObject {
 private slots:
     void a_connected_peer_is_identified_even_after_a_half_close() {
         LoopbackConnection connection;
-        QVERIFY(connection.peer() == net::PeerKind::owner);
+        QCOMPARE(connection.peer(), net::PeerKind::owner);
         connection.client.shutdown(boost::asio::socket_base::shutdown_send);
-        QVERIFY(connection.peer() == net::PeerKind::owner);
+        QCOMPARE(connection.peer(), net::PeerKind::owner);
     }
 
     void a_closed_peer_is_not_mistaken_for_root() {
         LoopbackConnection connection;
         connection.client.close();
-        QVERIFY(connection.peer() == net::PeerKind::stranger);
+        QCOMPARE(connection.peer(), net::PeerKind::stranger);
     }
 
     void a_listening_socket_is_not_mistaken_for_the_peer() {
         const LoopbackConnection connection;
-        QVERIFY(net::identify_peer({"127.0.0.1", 1}, connection.local) == net::PeerKind::stranger);
+        QCOMPARE(net::identify_peer({"127.0.0.1", 1}, connection.local), net::PeerKind::stranger);
     }
 
     void a_server_is_recognised_before_it_accepts_but_not_after_it_closes() {

@@ -125,7 +125,7 @@ private slots:
             std::thread writer = write_in_background(client, frame(body));
             const std::string response = client.receive_frame();
             writer.join();
-            QVERIFY(response == body);
+            QCOMPARE(response, body);
         }
     }
 
@@ -140,7 +140,7 @@ private slots:
         std::thread writer = write_in_background(client, all);
         for (int i = 0; i < count; ++i) {
             const std::string response = client.receive_frame();
-            QVERIFY(response.starts_with(std::to_string(i)));
+            VERIFY_STARTS_WITH(response, std::to_string(i));
         }
         writer.join();
     }
@@ -162,7 +162,7 @@ private slots:
         TlsClient client(server.endpoint(), client_);
         QVERIFY(client.do_handshake());
         QVERIFY(client.send(frame("head")));
-        QVERIFY(client.receive_frame() == "head" + content.substr(1000, 150'000) + "head");
+        QCOMPARE(client.receive_frame(), "head" + content.substr(1000, 150'000) + "head");
         ::close(fd);
     }
 
@@ -231,7 +231,7 @@ private slots:
         SecureServer server(TlsContext::server(files_, ClientCertificate::required, reject_all).value());
         verify_rejected(server.endpoint(), ca_.client("CN=app"));
         QCOMPARE(server.refusal().tls, TlsProblem::not_allowed);
-        QVERIFY(server.refusal().why.find("only on Sundays") != std::string::npos);
+        VERIFY_CONTAINS(server.refusal().why, "only on Sundays");
     }
 
     void a_client_rejects_a_server_with_a_wrong_name_or_unknown_ca() {
@@ -262,7 +262,7 @@ private slots:
         TlsClient before(server.endpoint(), client_);
         QVERIFY(before.do_handshake());
         TestAuthority::replace(files_, ca_.node("CN=renewed", {"192.0.2.1"}));
-        QVERIFY(server_->reload().has_value());
+        QVERIFY(server_->reload());
         TlsClient after(server.endpoint(), client_);
         QVERIFY(!after.do_handshake()); // The new certificate has a different host name.
         QVERIFY(before.send(frame("undisturbed")));
@@ -271,9 +271,9 @@ private slots:
         std::ofstream(files_.certificates) << "no certificate";
         const auto broken = server_->reload();
         QVERIFY(!broken);
-        QVERIFY(broken.error().detail.find(files_.certificates.string()) != std::string::npos);
+        VERIFY_CONTAINS(broken.error().detail, files_.certificates.string());
         TestAuthority::replace(files_, ca_.node());
-        QVERIFY(server_->reload().has_value());
+        QVERIFY(server_->reload());
         verify_echo(server.endpoint());
     }
 

@@ -66,8 +66,8 @@ private slots:
         begun.get_future().wait();
         share.drop([&killed] { killed.set_value(); });
         release.set_value();
-        QVERIFY(killed.get_future().wait_for(10s) == std::future_status::ready);
-        QVERIFY(stopped.get_future().wait_for(10s) == std::future_status::ready);
+        QCOMPARE(killed.get_future().wait_for(10s), std::future_status::ready);
+        QCOMPARE(stopped.get_future().wait_for(10s), std::future_status::ready);
     }
     void all_idle_jobs_run_one_at_a_time_after_other_jobs() {
         std::mutex mutex;
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(std::ranges::is_sorted(idle));
         const auto first_idle = std::ranges::find(order, 0);
         // Each of the other two threads may still be running a normal job.
-        QVERIFY(std::distance(order.begin(), first_idle) >= 18);
+        QCOMPARE_GE(std::distance(order.begin(), first_idle), 18);
     }
     void a_delayed_job_runs_at_the_latest_when_the_pool_is_destroyed() {
         std::atomic<int> run = 0;

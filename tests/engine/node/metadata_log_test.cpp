@@ -27,7 +27,7 @@ private slots:
         QCOMPARE(batches->size(), std::size_t{3});
         std::int32_t count = 0;
         for (const base::Buffer& batch : *batches) {
-            QVERIFY(batch.size() <= node::max_metadata_batch_bytes);
+            QCOMPARE_LE(batch.size(), node::max_metadata_batch_bytes);
             count += records::parse_header(batch.bytes())->record_count;
         }
         QCOMPARE(count, 700);

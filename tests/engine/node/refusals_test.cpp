@@ -70,7 +70,7 @@ private slots:
         loop.run([&] {
             for (int i = 0; i < 5000; ++i) refusals->publish(expired(std::to_string(i).c_str()));
         });
-        QVERIFY(observer.all().size() < 500);
+        QCOMPARE_LT(observer.all().size(), 500);
         loop.run([&] { refusals.reset(); });
     }
 };

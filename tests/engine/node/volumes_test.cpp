@@ -16,7 +16,7 @@ private slots:
         QVERIFY(volumes.set_used(follower, 100));
         QVERIFY(!volumes.first_full(isr));
         volumes.set_enforced(true);
-        QVERIFY(volumes.first_full(isr) == follower);
+        QCOMPARE(volumes.first_full(isr), follower);
         QVERIFY(!volumes.first_full(std::array{leader}));
         volumes.set_size(follower, 101);
         QVERIFY(!volumes.first_full(isr));

@@ -37,10 +37,12 @@ private slots:
         QVERIFY(!timed_out.request_vote(3, 5, end_at(99, 4)).granted);
         for (const Role role : {Role::unattached, Role::prospective}) {
             VoterFixture voter(role);
-            QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted && voter.reported(Event::voted));
+            QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted);
+            QVERIFY(voter.reported(Event::voted));
             QCOMPARE(voter.core.role(), Role::unattached);
             QVERIFY(!voter.request_vote(3, 5, end_at(10, 4)).granted);
-            QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted && voter.ready.events.empty());
+            QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted);
+            VERIFY_EMPTY(voter.ready.events);
             voter.core.request(voter.now, 2,
                                BeginQuorumEpochRequest{BrokerId(1), BrokerId(3), LeaderEpoch(5)});
             QCOMPARE(voter.take().persist.value().voted.value, 2);
@@ -72,7 +74,7 @@ private slots:
         VoterFixture voter(Role::candidate);
         for (const int from : {2, 3}) voter.vote_from(from, false);
         QVERIFY(voter.reported(Event::election_lost));
-        QVERIFY(voter.time_in_role() < 1s);
+        QCOMPARE_LT(voter.time_in_role(), 1s);
         QCOMPARE(voter.core.role(), Role::prospective);
         for (const int from : {2, 3}) voter.vote_from(from, false);
         QCOMPARE(voter.core.role(), Role::unattached);
@@ -82,7 +84,7 @@ private slots:
         VoterFixture voter(Role::candidate);
         voter.vote_from(2, false);
         voter.fail(3);
-        QVERIFY(voter.ready.requests.empty());
+        VERIFY_EMPTY(voter.ready.requests);
         voter.advance(20ms);
         QCOMPARE(voter.ready.requests.at(0).to.value, 3);
     }
@@ -140,7 +142,7 @@ private slots:
             voter.request_vote(3, 5, end_at(9, 4), true);
             QCOMPARE(voter.core.role(), Role::prospective);
             QCOMPARE(voter.ready.leadership.has_value(), role != Role::prospective);
-            QVERIFY(voter.ready.wake_at > voter.now);
+            QCOMPARE_GT(voter.ready.wake_at, voter.now);
             VoterFixture without_grace(role);
             without_grace.request_vote(3, 5, end_at(9, 4), true);
             QCOMPARE(without_grace.core.role(), role);
@@ -198,7 +200,7 @@ private slots:
             VoterFixture voter(role);
             voter.tick_at(voter.now + 1h);
             QCOMPARE(voter.core.role(), role);
-            QVERIFY(voter.time_in_role() >= 1s);
+            QCOMPARE_GE(voter.time_in_role(), 1s);
         }
     }
     void a_leader_of_five_needs_fetches_from_two_voters() {
@@ -218,7 +220,8 @@ private slots:
                  (std::vector{BrokerId(3), BrokerId(2)}));
         for (const int from : {2, 3}) leader.respond(from, EndQuorumEpochResponse{});
         leader.advance(20ms);
-        QVERIFY(!leader.core.handing_over() && leader.ready.requests.empty());
+        QVERIFY(!leader.core.handing_over());
+        VERIFY_EMPTY(leader.ready.requests);
         leader.time_in_role();
         leader.time_in_role();
         for (int round = 0; round < 2; ++round) leader.vote_from(2, true);
@@ -236,7 +239,7 @@ private slots:
         VoterFixture voter(Role::unattached);
         voter.core.hand_over(voter.now, true);
         voter.advance(3s);
-        QVERIFY(voter.ready.wake_at > voter.now);
+        QCOMPARE_GT(voter.ready.wake_at, voter.now);
     }
 };
 

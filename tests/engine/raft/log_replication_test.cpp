@@ -35,7 +35,9 @@ private slots:
         QCOMPARE(leader.fetch(0, end_at(0, 0)).read_limit.value, 0);
         leader.fetch(0, end_at(11, 4));
         const auto observers = leader.core.describe().observers;
-        QVERIFY(observers.size() == 1 && observers[0].id == BrokerId(0) && observers[0].log_end == Offset(0));
+        QCOMPARE(observers.size(), 1);
+        QCOMPARE(observers[0].id, BrokerId(0));
+        QCOMPARE(observers[0].log_end, Offset(0));
     }
     void a_voter_was_caught_up_when_it_has_the_log_end_of_its_previous_fetch() {
         VoterFixture leader(Role::leader);
@@ -47,9 +49,9 @@ private slots:
         };
         QVERIFY(!caught_up_after(end_at(10, 4), 12));
         QVERIFY(!caught_up_after(end_at(11, 5), 13));
-        QVERIFY(caught_up_after(end_at(13, 5), 14) == elected + 2ms);
-        QVERIFY(caught_up_after(end_at(14, 5), 14) == elected + 4ms);
-        QVERIFY(VoterFixture(Role::follower).core.describe().voters.empty());
+        QCOMPARE(caught_up_after(end_at(13, 5), 14), elected + 2ms);
+        QCOMPARE(caught_up_after(end_at(14, 5), 14), elected + 4ms);
+        VERIFY_EMPTY(VoterFixture(Role::follower).core.describe().voters);
     }
     void a_follower_backs_off_from_a_response_that_would_damage_its_log() {
         for (const FetchResponse& response :
@@ -60,8 +62,10 @@ private slots:
             VoterFixture voter(Role::follower);
             voter.leader_responds({.high_watermark = Offset(6)});
             voter.leader_responds(response);
-            QVERIFY(!voter.ready.append && !voter.ready.truncate_to && !voter.ready.fetch_snapshot);
-            QVERIFY(voter.ready.requests.empty());
+            QVERIFY(!voter.ready.append);
+            QVERIFY(!voter.ready.truncate_to);
+            QVERIFY(!voter.ready.fetch_snapshot);
+            VERIFY_EMPTY(voter.ready.requests);
             voter.advance(20ms);
             voter.leader_responds({.diverging = end_at(6, 4)});
             QCOMPARE(voter.ready.truncate_to, Offset(6));
@@ -74,7 +78,7 @@ private slots:
         voter.leader_responds(with_batch(4, 8, 5));
         voter.core.stored(voter.now, Offset(10), old_version);
         voter.core.stored(voter.now, Offset(7), voter.ready.log_version);
-        QVERIFY(voter.take().requests.empty());
+        VERIFY_EMPTY(voter.take().requests);
         voter.sync();
         QCOMPARE(std::get<FetchRequest>(voter.ready.requests.at(0).request).offset.value, 8);
     }
@@ -93,7 +97,7 @@ private slots:
         VoterFixture voter(Role::follower), leader(Role::leader);
         voter.leader_responds(with_batch(10, 12, 5));
         voter.core.write_failed(voter.now, Offset(10));
-        QVERIFY(voter.take().requests.empty());
+        VERIFY_EMPTY(voter.take().requests);
         voter.advance(20ms);
         QCOMPARE(std::get<FetchRequest>(voter.ready.requests.at(0).request).offset.value, 10);
         leader.core.write_failed(leader.now, Offset(11));

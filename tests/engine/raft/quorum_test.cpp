@@ -48,13 +48,13 @@ private slots:
         Quorum core(lone_voter(), {}, base::Rng(1), start);
         QVERIFY(core.has_ready());
         raft::Ready ready = core.take_ready();
-        QVERIFY(ready.persist.has_value());
+        QVERIFY(ready.persist);
         QCOMPARE(ready.persist->epoch.value, 1);
         QCOMPARE(ready.persist->voted.value, 101);
         QCOMPARE(ready.persist->leader.value, 101);
-        QVERIFY(ready.leader_change.has_value());
+        QVERIFY(ready.leader_change);
         QVERIFY(ready.must_sync);
-        QVERIFY(core.role() == Role::leader);
+        QCOMPARE(core.role(), Role::leader);
         QVERIFY(!ready.high_watermark);
         core.stored(start, Offset(1), ready.log_version);
         ready = core.take_ready();
@@ -113,7 +113,7 @@ private slots:
         run_until(start + std::chrono::seconds(19), false);
         QCOMPARE(core.epoch(), LeaderEpoch(5));
         run_until(start + std::chrono::seconds(30), false);
-        QVERIFY(core.role() == Role::leader);
+        QCOMPARE(core.role(), Role::leader);
     }
     void a_leaving_voter_never_becomes_a_candidate() {
         Quorum core = follower();
@@ -124,10 +124,10 @@ private slots:
         newer.candidate = BrokerId(103);
         newer.epoch = LeaderEpoch(6);
         core.request(start, 1, newer); // An epoch without a known leader.
-        QVERIFY(core.role() == Role::unattached);
+        QCOMPARE(core.role(), Role::unattached);
         for (int second = 1; second < 60; ++second) core.tick(start + std::chrono::seconds(second));
-        QVERIFY(core.role() == Role::unattached);
-        QVERIFY(core.take_ready().requests.empty());
+        QCOMPARE(core.role(), Role::unattached);
+        VERIFY_EMPTY(core.take_ready().requests);
     }
     void a_resigned_leader_retries_end_quorum_epoch_after_the_backoff() {
         raft::Settings settings;
@@ -136,11 +136,11 @@ private slots:
         raft::Recovered recovered;
         recovered.state = {LeaderEpoch(5), BrokerId(101), BrokerId(101)};
         Quorum core(settings, recovered, base::Rng(1), start);
-        QVERIFY(core.role() == Role::resigned);
+        QCOMPARE(core.role(), Role::resigned);
         const auto requests = core.take_ready().requests;
         QCOMPARE(requests.size(), std::size_t{1});
         core.failed(start, requests[0].id, raft::Failure::gone);
-        QVERIFY(core.take_ready().requests.empty());
+        VERIFY_EMPTY(core.take_ready().requests);
         core.tick(start + settings.retry_backoff);
         QCOMPARE(core.take_ready().requests.size(), std::size_t{1});
     }

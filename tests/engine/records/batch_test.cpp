@@ -77,7 +77,8 @@ private slots:
             const base::Buffer packed = samples::random_batch(again, samples::with(codec), 300);
             auto a = BatchReader::open(plain);
             auto b = BatchReader::open(packed);
-            QVERIFY(a && b);
+            QVERIFY(a);
+            QVERIFY(b);
             QVERIFY(std::ranges::equal(a->payload().bytes(), b->payload().bytes()));
             QCOMPARE(readable(packed), 300);
         }
@@ -114,9 +115,13 @@ private slots:
         const base::Buffer run = joined_batches({one, two, samples::batch(3)});
         BatchWalker walk(run.bytes().first(run.size() - 1));
         auto at = walk.next();
-        QVERIFY(at && at->position == 0 && at->header.record_count == 1);
+        QVERIFY(at);
+        QCOMPARE(at->position, 0);
+        QCOMPARE(at->header.record_count, 1);
         at = walk.next();
-        QVERIFY(at && at->position == one.size() && at->header.record_count == 2);
+        QVERIFY(at);
+        QCOMPARE(at->position, one.size());
+        QCOMPARE(at->header.record_count, 2);
         QVERIFY(records::crc_matches(at->bytes));
         QVERIFY(!walk.next());
         QVERIFY(!walk.error());
@@ -168,10 +173,15 @@ private slots:
         auto reader = BatchReader::open(std::move(builder).build());
         RecordView record;
         QVERIFY(reader->next(record));
-        QVERIFY(!record.key && record.value && record.value->empty());
-        QVERIFY(record.headers[0].value && !record.headers[1].value);
+        QVERIFY(!record.key);
+        QVERIFY(record.value);
+        VERIFY_EMPTY(*record.value);
+        QVERIFY(record.headers[0].value);
+        QVERIFY(!record.headers[1].value);
         QVERIFY(reader->next(record));
-        QVERIFY(record.key && !record.value && record.headers.empty());
+        QVERIFY(record.key);
+        QVERIFY(!record.value);
+        VERIFY_EMPTY(record.headers);
     }
 
     void extreme_timestamp_deltas_round_trip() {

@@ -39,8 +39,8 @@ private slots:
             frame.insert(frame.end(), {base::Byte(i < 23 ? 0x02 : 0x03), 0x00, 0x10, 'x'});
         constexpr std::size_t size = 3 << 20;
         const auto plain = records::decompress(Codec::zstd, frame, size);
-        QVERIFY(plain.has_value());
-        QVERIFY(base::as_text(plain->bytes()) == std::string(size, 'x'));
+        QVERIFY(plain);
+        QCOMPARE(base::as_text(plain->bytes()), std::string(size, 'x'));
         QCOMPARE(error_of(records::decompress(Codec::zstd, frame, size - 1)), ErrorCode::message_too_large);
         frame.pop_back();
         QCOMPARE(error_of(records::decompress(Codec::zstd, frame)), ErrorCode::invalid_record);
@@ -61,7 +61,8 @@ private slots:
         for (const Codec codec : samples::codecs) {
             for (const int level : {-1000000, -1, 0, 1, 3, 9, 12, 17, 22, 1000000}) {
                 const auto result = records::decompress(codec, compressed_bytes_of(codec, plain, level));
-                QVERIFY(result && std::ranges::equal(result->bytes(), plain));
+                QVERIFY(result);
+                QVERIFY(std::ranges::equal(result->bytes(), plain));
             }
         }
     }
@@ -140,7 +141,7 @@ private slots:
                     damaged[rng.below(damaged.size())] = static_cast<base::Byte>(rng.below(256));
                 }
                 const auto result = records::decompress(codec, damaged, 1 << 20U);
-                QVERIFY(!result || result->size() <= 1U << 20U);
+                if (result) QCOMPARE_LE(result->size(), 1U << 20U);
             }
         }
     }

@@ -25,7 +25,8 @@ private slots:
             const base::Buffer batch = records::build_marker({committed, 9}, 4321, 5, samples::now);
             QVERIFY(records::crc_matches(batch.bytes()));
             auto reader = BatchReader::open(batch);
-            QVERIFY(reader->header().control() && reader->header().transactional());
+            QVERIFY(reader->header().control());
+            QVERIFY(reader->header().transactional());
             QCOMPARE(reader->header().producer_id, 4321);
             QCOMPARE(reader->header().producer_epoch, 5);
             QCOMPARE(reader->header().base_sequence, -1);
@@ -46,7 +47,8 @@ private slots:
         const auto batch =
             records::build_control(ControlType::leader_change, change, 0, samples::now, options);
         auto reader = BatchReader::open(batch);
-        QVERIFY(reader->header().control() && !reader->header().transactional());
+        QVERIFY(reader->header().control());
+        QVERIFY(!reader->header().transactional());
         QCOMPARE(reader->header().base_offset, 50);
         QCOMPARE(reader->header().partition_leader_epoch, 3);
         wire::LeaderChangeMessage parsed;

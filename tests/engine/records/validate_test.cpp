@@ -121,19 +121,28 @@ private slots:
     void a_wrong_count_a_second_batch_and_a_nonzero_base_offset_fail_as_in_kafka() {
         const base::Buffer two = samples::batch(2);
         Refusal r = refused(with(samples::batch(2), 57, std::int32_t{9}), rules_of());
-        QVERIFY(r.code == ErrorCode::invalid_record && r.reached_log && r.record_errors.empty());
+        QCOMPARE(r.code, ErrorCode::invalid_record);
+        QVERIFY(r.reached_log);
+        VERIFY_EMPTY(r.record_errors);
         r = refused(joined(two, two.bytes()), rules_of());
-        QVERIFY(r.code == ErrorCode::invalid_record && !r.reached_log && r.record_errors.empty());
+        QCOMPARE(r.code, ErrorCode::invalid_record);
+        QVERIFY(!r.reached_log);
+        VERIFY_EMPTY(r.record_errors);
         r = refused(with(samples::batch(2), 0, std::int64_t{7}), rules_of());
-        QVERIFY(r.code == ErrorCode::invalid_record && r.reached_log && r.record_errors.empty());
+        QCOMPARE(r.code, ErrorCode::invalid_record);
+        QVERIFY(r.reached_log);
+        VERIFY_EMPTY(r.record_errors);
     }
     void an_oversized_batch_and_a_future_timestamp_fail_as_in_kafka() {
         ProduceRules small = rules_of();
         small.max_message_bytes = 2000;
         Refusal r = refused(samples::batch(1, {}, 3000), small);
-        QVERIFY(r.code == ErrorCode::message_too_large && !r.reached_log && r.record_errors.empty());
+        QCOMPARE(r.code, ErrorCode::message_too_large);
+        QVERIFY(!r.reached_log);
+        VERIFY_EMPTY(r.record_errors);
         r = refused(at_times({4102444800000}), rules_of());
-        QVERIFY(r.code == ErrorCode::invalid_timestamp && r.reached_log);
+        QCOMPARE(r.code, ErrorCode::invalid_timestamp);
+        QVERIFY(r.reached_log);
         QCOMPARE(r.record_errors.size(), std::size_t{1});
         QCOMPARE(r.record_errors[0].index, 0);
     }
@@ -385,7 +394,7 @@ private slots:
                 QCOMPARE(valid.header.producer_epoch, 3);
                 QCOMPARE(valid.header.base_sequence, 12);
                 QVERIFY(valid.header.transactional());
-                QVERIFY(keys_and_offsets(valid.batch) == keys_and_offsets(batch));
+                QCOMPARE(keys_and_offsets(valid.batch), keys_and_offsets(batch));
                 QCOMPARE(valid.header.max_timestamp, samples::now + 19);
             }
         }
@@ -399,7 +408,8 @@ private slots:
         QVERIFY(records::crc_matches(valid.batch.bytes()));
         auto reader = BatchReader::open(valid.batch);
         RecordView record;
-        QVERIFY(reader->next(record) && reader->next(record));
+        QVERIFY(reader->next(record));
+        QVERIFY(reader->next(record));
         QCOMPARE(record.timestamp, samples::now + 1000);
         QCOMPARE(record.produced_timestamp, samples::now + 1);
     }
@@ -409,7 +419,7 @@ private slots:
             const ValidBatch valid = accepted(with_gap(codec), rules_of());
             QCOMPARE(valid.header.codec(), codec);
             QCOMPARE(valid.header.last_offset_delta, 1);
-            QVERIFY(keys_and_offsets(valid.batch) == (std::vector<std::string>{"0a", "1b"}));
+            QCOMPARE(keys_and_offsets(valid.batch), (std::vector<std::string>{"0a", "1b"}));
             QVERIFY(records::crc_matches(valid.batch.bytes()));
         }
     }
@@ -434,7 +444,7 @@ private slots:
                 QCOMPARE(valid->header.total_size(), valid->batch.size());
             }
         }
-        QVERIFY(good > 10'000);
+        QCOMPARE_GT(good, 10'000);
     }
 
 private:

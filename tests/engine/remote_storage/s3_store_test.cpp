@@ -81,8 +81,8 @@ private slots:
         s3.aws.write("credentials", "[default]\naws_access_key_id=NEW\naws_secret_access_key=s\n");
         QVERIFY(put(*s3.store, "a", "y"));
         const http::Request& last = s3.requests().at(3);
-        QVERIFY(http::header_value(last.headers, "authorization").find("=NEW/") != std::string::npos);
-        QVERIFY(http::header_value(last.headers, "x-amz-content-sha256") == iam::sha256_hex("y"));
+        VERIFY_CONTAINS(http::header_value(last.headers, "authorization"), "=NEW/");
+        QCOMPARE(http::header_value(last.headers, "x-amz-content-sha256"), iam::sha256_hex("y"));
         QCOMPARE(last.remote.port, s3.requests().front().remote.port);
     }
     void only_no_such_key_means_a_missing_object() {
@@ -101,13 +101,17 @@ private slots:
         };
         QCOMPARE(read("cde", "bytes 2-4/9").value(), "cde");
         QCOMPARE(read("cd", "bytes 2-3/4").value(), "cd");
-        QVERIFY(!read("cd", "bytes 2-3/9") && !read("cd", "bytes 2-4/9") && !read("abc", "bytes 0-2/9"));
-        QVERIFY(!read("cdef", "bytes 2-5/9") && !read("cde", ""));
+        QVERIFY(!read("cd", "bytes 2-3/9"));
+        QVERIFY(!read("cd", "bytes 2-4/9"));
+        QVERIFY(!read("abc", "bytes 0-2/9"));
+        QVERIFY(!read("cdef", "bytes 2-5/9"));
+        QVERIFY(!read("cde", ""));
         QCOMPARE(get(*ScriptedS3{reply(200, "abcdef", stored_.headers)}.store, "a", 2, 3).value(), "cde");
     }
     void a_web_page_is_not_taken_for_success() {
         ScriptedS3 s3{reply(200, "<html>Please sign in</html>")};
-        QVERIFY(fails(put(*s3.store, "a", "x"), "invalid") && fails(get(*s3.store, "a"), "invalid"));
+        QVERIFY(fails(put(*s3.store, "a", "x"), "invalid"));
+        QVERIFY(fails(get(*s3.store, "a"), "invalid"));
         QVERIFY(fails(s3.store->list({}, {}), "invalid"));
     }
     void a_listing_follows_tokens_but_not_in_a_circle_or_outside_the_store() {

@@ -80,13 +80,13 @@ private slots:
         const auto id = base::Uuid::parse("A-b_-0-1AAAAAAAAAAAA-A").value();
         for (const SegmentPart part : segment_parts) {
             const ObjectName name{"my.topic-1", 12, id, Offset(34), id, part};
-            QVERIFY(parse_object_key(object_key(name)) == name);
+            QCOMPARE(parse_object_key(object_key(name)), name);
         }
         const std::string key = object_key(ObjectName{"../x", 0, id, Offset(34), id});
         QCOMPARE(key, ".._x-0-" + id.text() + "/00000000000000000034-" + id.text() + ".log");
         for (std::size_t size = 0; size < key.size(); ++size) QVERIFY(!parse_object_key(key.substr(0, size)));
         QVERIFY(!parse_object_key("other/" + key));
-        QVERIFY(partition_prefix(std::string(249, 't'), INT32_MAX, id).size() <= 256);
+        QCOMPARE_LE(partition_prefix(std::string(249, 't'), INT32_MAX, id).size(), 256);
     }
 
     void a_read_starts_at_the_batch_with_the_offset_or_after_the_position() {
@@ -129,7 +129,7 @@ private slots:
             QCOMPARE(s.read_all(), ErrorCode::corrupt_message);
         }
         QVERIFY(delete_segment(*s.store, s.metadata, {}));
-        QVERIFY(s.store->list("", {}).value().empty());
+        VERIFY_EMPTY(s.store->list("", {}).value());
         QCOMPARE(s.read_all(), ErrorCode::resource_not_found);
     }
 
@@ -142,7 +142,7 @@ private slots:
             }
         Segment s;
         s.log.resize(49 * s.batch_size);
-        QVERIFY(s.copy().error().detail.find("local.log") != std::string::npos);
+        VERIFY_CONTAINS(s.copy().error().detail, "local.log");
     }
 
     void the_chunk_index_does_not_depend_on_how_the_log_arrives() {
@@ -150,8 +150,8 @@ private slots:
         QVERIFY(s.copy());
         ChunkIndexBuilder builder(Offset(100));
         for (const base::Byte& byte : s.log) builder.add({&byte, 1});
-        QVERIFY(builder.finish(Offset(199)) ==
-                fetch_index(*s.store, s.metadata, SegmentPart::checksums, {}).value());
+        QCOMPARE(builder.finish(Offset(199)),
+                 fetch_index(*s.store, s.metadata, SegmentPart::checksums, {}).value());
     }
 
     void an_index_must_match_the_metadata() {
@@ -160,7 +160,7 @@ private slots:
         const auto fetch = [&] {
             return fetch_index(*s.store, s.metadata, SegmentPart::producer_snapshot, {});
         };
-        QVERIFY(fetch().value() == s.source.producer_snapshot);
+        QCOMPARE(fetch().value(), s.source.producer_snapshot);
         for (const Object& object : {Object{1, 2, 4}, Object{1, 2}}) {
             s.replace(object_key(s.metadata, SegmentPart::producer_snapshot), object);
             QCOMPARE(fetch().error().code, ErrorCode::corrupt_message);
@@ -197,9 +197,9 @@ private slots:
         QVERIFY(s.copy());
         std::vector<storage::AbortedTransaction> found;
         QVERIFY(!s.reader.collect_aborted(s.metadata, Offset(0), Offset(50), Offset(150), found, {}).value());
-        QVERIFY(found.empty());
+        VERIFY_EMPTY(found);
         QVERIFY(s.reader.collect_aborted(s.metadata, Offset(0), Offset(50), Offset(200), found, {}).value());
-        QVERIFY(found == std::vector{index.entries()[1]});
+        QCOMPARE(found, std::vector{index.entries()[1]});
     }
 
     void searches_by_time_agree_with_a_linear_scan() {

@@ -53,7 +53,7 @@ private slots:
             const std::string text = counting_text(size);
             put(*store_, "t-0/a.log", text).value();
             QCOMPARE(listing(*store_), "t-0/a.log:" + std::to_string(size) + ' ');
-            QVERIFY(get(*store_, "t-0/a.log", 0, size + 1).value() == text);
+            QCOMPARE(get(*store_, "t-0/a.log", 0, size + 1).value(), text);
             for (const std::size_t at : std::vector<std::size_t>{0, 4015, 4016, size / 2, size, size + 9000})
                 for (const std::size_t count : {0U, 1U, 10'000U})
                     QCOMPARE(get(*store_, "t-0/a.log", at, count).value(),
@@ -89,7 +89,7 @@ private slots:
             QVERIFY(fails(store_->put("a", {large_size(), source}, stop.get_token()),
                           cancels ? "cancelled" : "bad source"));
             QCOMPARE(get(*store_, "a").value(), "old");
-            QVERIFY(QDir(folder_->path()).entryList(QDir::Files).size() <= 1);
+            QCOMPARE_LE(QDir(folder_->path()).entryList(QDir::Files).size(), 1);
         }
     }
     void every_call_fails_after_a_cancellation() {

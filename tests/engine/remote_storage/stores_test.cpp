@@ -44,8 +44,8 @@ private slots:
     void files_are_private_and_nothing_is_left_behind() {
         StoreFolder f;
         QVERIFY(put(f.store, "t/a", "x"));
-        QVERIFY(fs::status(f.root / "t").permissions() == fs::perms(0700));
-        QVERIFY(fs::status(f.root / "t/a").permissions() == fs::perms(0600));
+        QCOMPARE(fs::status(f.root / "t").permissions(), fs::perms(0700));
+        QCOMPARE(fs::status(f.root / "t/a").permissions(), fs::perms(0600));
         fs::copy(f.root / "t/a", f.root / "~upload-1-1");
         QCOMPARE(listing(f.store), "t/a:1 ");
         f.store.discard_interrupted_uploads();
@@ -60,7 +60,8 @@ private slots:
         fs::create_symlink(f.outside / "secret", f.root / "link");
         QCOMPARE(::mkfifo((f.root / "pipe").c_str(), 0600), 0);
         for (const char* key : {"t/secret", "link", "pipe"}) QVERIFY(fails(get(f.store, key), key));
-        QVERIFY(!put(f.store, "t/secret", "x") && !f.store.remove("t/secret", {}));
+        QVERIFY(!put(f.store, "t/secret", "x"));
+        QVERIFY(!f.store.remove("t/secret", {}));
         QCOMPARE(listing(f.store, "t/") + listing(f.store, "../"), "");
         QVERIFY(put(f.store, "link", "x"));
         QCOMPARE(get(outside, "secret").value(), "kept");
@@ -69,7 +70,8 @@ private slots:
     void changed_moved_and_unencrypted_objects_are_corrupt() {
         EncryptedMemory e;
         const std::string text = counting_text(20'000);
-        QVERIFY(put(e.store, "a", text) && put(e.store, "b", text));
+        QVERIFY(put(e.store, "a", text));
+        QVERIFY(put(e.store, "b", text));
         const std::string a = *get(*e.raw, "a", 0, 30'000), b = *get(*e.raw, "b", 0, 30'000);
         QCOMPARE(a.find("position"), std::string::npos);
         const auto with_page = [&](const std::string& page) {
@@ -87,7 +89,8 @@ private slots:
         QVERIFY(put(e.store, "old", counting_text(9000)));
         e.ring.rotate(0);
         QVERIFY(put(e.store, "new", "x"));
-        QVERIFY(get(e.store, "old", 5000) && get(e.store, "old", 8500));
+        QVERIFY(get(e.store, "old", 5000));
+        QVERIFY(get(e.store, "old", 8500));
         QCOMPARE(e.raw->reads.load(), 3);
         QVERIFY(e.ring.disable(1));
         QVERIFY(fails(get(e.store, "old", 5000), "disabled"));
@@ -97,8 +100,10 @@ private slots:
     void an_unavailable_store_fails_every_call() {
         FaultStore store(std::make_shared<test::MemoryStore>());
         store.set_fault({.unavailable = true});
-        QVERIFY(fails(put(store, "a", "x"), "unavailable") && fails(get(store, "a"), "unavailable"));
-        QVERIFY(!store.list({}, {}) && !store.remove("a", {}));
+        QVERIFY(fails(put(store, "a", "x"), "unavailable"));
+        QVERIFY(fails(get(store, "a"), "unavailable"));
+        QVERIFY(!store.list({}, {}));
+        QVERIFY(!store.remove("a", {}));
         store.set_fault({.delay = std::chrono::milliseconds(1)});
         QVERIFY(put(store, "a", "x"));
     }
@@ -113,7 +118,9 @@ private slots:
         stop.request_stop();
         cancelled.wait();
         store.set_fault({});
-        QVERIFY(waited && lifted.get() && fails(cancelled.get(), "cancelled"));
+        QVERIFY(waited);
+        QVERIFY(lifted.get());
+        QVERIFY(fails(cancelled.get(), "cancelled"));
     }
 };
 

@@ -106,7 +106,7 @@ private slots:
     void a_full_fetch_opens_a_session_and_incremental_fetches_return_only_changes() {
         Server server;
         const auto full = server.fetch(request(0, 0, {1, 2, 3}));
-        QVERIFY(full.session_id > 0);
+        QCOMPARE_GT(full.session_id, 0);
         QCOMPARE(partitions_in(full), (List{1, 2, 3}));
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 1, {}))), List{});
         server.data[2].high_watermark = 5;
@@ -152,13 +152,13 @@ private slots:
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, -1, {1}))), List{1});
         QCOMPARE(server.sessions.size(), std::size_t{0});
         QCOMPARE(server.sessions.partitions(), std::size_t{0});
-        QVERIFY(server.sessions.mark(tp(1), PartitionChange::changed).empty());
+        VERIFY_EMPTY(server.sessions.mark(tp(1), PartitionChange::changed));
     }
     void partitions_are_added_and_forgotten() {
         Server server;
         const std::int32_t id = server.fetch(request(0, 0, {1, 2})).session_id;
         QCOMPARE(partitions_in(server.fetch(request(id, 1, {3}, {1}))), List{3});
-        QVERIFY(server.sessions.mark(tp(1), PartitionChange::committed).empty());
+        VERIFY_EMPTY(server.sessions.mark(tp(1), PartitionChange::committed));
         QCOMPARE(server.sessions.partitions(), std::size_t{2});
     }
     void a_partition_error_is_repeated_and_its_recovery_is_reported_once() {
@@ -205,7 +205,8 @@ private slots:
         QCOMPARE(server.fetch(request(0, 0, {1, 2})).session_id, 0);
         server.now += std::chrono::minutes(3);
         const std::int32_t second = server.fetch(request(0, 0, {1, 2})).session_id;
-        QVERIFY(second > 0 && second != first);
+        QCOMPARE_GT(second, 0);
+        QCOMPARE_NE(second, first);
         QCOMPARE(server.sessions.evictions(), 1U);
         QCOMPARE(static_cast<ErrorCode>(server.fetch(request(first, 1, {})).error_code),
                  ErrorCode::fetch_session_id_not_found);
@@ -215,7 +216,7 @@ private slots:
         server.fetch(request(0, 0, {1, 2, 3}));
         auto from_follower = request(0, 0, {1});
         from_follower.replica_state.replica_id = 2;
-        QVERIFY(server.fetch(from_follower).session_id > 0);
+        QCOMPARE_GT(server.fetch(from_follower).session_id, 0);
         QCOMPARE(server.fetch(request(0, 0, {1, 2, 3})).session_id, 0);
     }
     void a_waiting_fetch_fails_when_its_session_is_evicted() {
@@ -224,7 +225,7 @@ private slots:
         FetchContext waiting = server.sessions.begin(request(id, 1, {}), by_id, server.now, unknown);
         server.now += std::chrono::minutes(3);
         server.fetch(request(0, 0, {2}));
-        QVERIFY(server.sessions.due(waiting, unknown).empty());
+        VERIFY_EMPTY(server.sessions.due(waiting, unknown));
         QCOMPARE(waiting.error, ErrorCode::fetch_session_id_not_found);
         QCOMPARE(static_cast<ErrorCode>(server.sessions.reply(waiting, {}).error_code),
                  ErrorCode::fetch_session_id_not_found);
@@ -271,7 +272,7 @@ private slots:
         QCOMPARE(server.sessions.partitions(), std::size_t{99});
         QCOMPARE(plan.sent_state(tp(7))->offset.value, 5);
         QCOMPARE(plan.sent_state(tp(9)), nullptr);
-        QVERIFY(plan.next().topics.empty());
+        VERIFY_EMPTY(plan.next().topics);
     }
     void a_second_fetch_may_be_sent_before_the_first_response() {
         Server server;
@@ -312,7 +313,7 @@ private slots:
         plan.failed(); // The connection broke. The next fetch closes the old session.
         const auto after = plan.next();
         QCOMPARE(after.session_epoch, 0);
-        QVERIFY(after.session_id != 0);
+        QCOMPARE_NE(after.session_id, 0);
         QVERIFY(plan.handle_response(server.fetch(after)));
         QCOMPARE(server.sessions.size(), std::size_t{1});
     }
@@ -324,7 +325,7 @@ private slots:
         plan.remove(tp(1));
         plan.set(tp(1), {}, 1000);
         const auto sent_state = plan.next();
-        QVERIFY(sent_state.forgotten_topics_data.empty());
+        VERIFY_EMPTY(sent_state.forgotten_topics_data);
         QCOMPARE(sent_state.topics.at(0).partitions.size(), std::size_t{1});
         plan.check_invariants();
     }
@@ -336,8 +337,8 @@ private slots:
         plan.set(tp(2), {}, 1000);
         plan.remove(tp(2));
         const auto sent_state = plan.next();
-        QVERIFY(sent_state.topics.empty());
-        QVERIFY(sent_state.forgotten_topics_data.empty());
+        VERIFY_EMPTY(sent_state.topics);
+        VERIFY_EMPTY(sent_state.forgotten_topics_data);
     }
     void a_server_without_session_slots_always_gets_full_fetches() {
         Server server(FetchSessions::Options{.max_sessions = 0});
@@ -390,7 +391,7 @@ private slots:
             auto fetch = request(0, 0, {1});
             server.fetch(fetch);
             (before_v15 ? fetch.replica_id : fetch.replica_state.replica_id) = 0;
-            QVERIFY(server.fetch(fetch).session_id != 0);
+            QCOMPARE_NE(server.fetch(fetch).session_id, 0);
             QCOMPARE(server.fetch(fetch).session_id, 0);
         }
     }

@@ -88,7 +88,7 @@ private slots:
         Follower follower(BrokerId(2), LeaderEpoch(5));
         QCOMPARE(step(log_of({1}), {.code = ErrorCode::offset_moved_to_tiered_storage}, follower).what,
                  Do::restart_from_remote);
-        QVERIFY(follower.fetch_at() <= follower_start);
+        QCOMPARE_LE(follower.fetch_at(), follower_start);
     }
     void a_log_is_never_truncated_inside_its_remote_part() {
         struct OffloadedLog final : ListLog {
@@ -112,7 +112,7 @@ private slots:
     void errors_are_retried_with_exponential_backoff() {
         const ListLog log = log_of({1});
         Follower follower(BrokerId(2), LeaderEpoch(5));
-        QVERIFY(follower.fetch_at() <= follower_start);
+        QCOMPARE_LE(follower.fetch_at(), follower_start);
         base::Duration last{};
         for (int i = 0; i < 10; ++i) {
             step(log, {.code = ErrorCode::not_leader_or_follower}, follower);
@@ -122,7 +122,7 @@ private slots:
         }
         QCOMPARE(last, base::Duration(std::chrono::seconds(1)));
         follower.succeeded();
-        QVERIFY(follower.fetch_at() <= follower_start);
+        QCOMPARE_LE(follower.fetch_at(), follower_start);
     }
     void a_fenced_follower_waits_for_metadata() {
         const ListLog log = log_of({1});

@@ -66,7 +66,8 @@ private slots:
         one.leader.update(partition_state({1}), one.now);
         one.leader.proposal_accepted(id + 1, partition_state({1}, 3, 6), one.now);
         one.leader.proposal_failed(id + 1, ErrorCode::ineligible_replica, one.now);
-        QVERIFY(one.leader.assignment() == partition_state({1, 2}) && one.leader.still_wanted(id));
+        QCOMPARE(one.leader.assignment(), partition_state({1, 2}));
+        QVERIFY(one.leader.still_wanted(id));
         one.leader.proposal_accepted(id, partition_state({1, 2}), one.now);
         QVERIFY(!one.leader.still_wanted(id));
     }
@@ -102,17 +103,19 @@ private slots:
     }
     void progress_reports_when_each_replica_was_last_caught_up() {
         IsrFixture one({1, 2});
-        QVERIFY(one.row(1).lag == 0 && !one.row(3).lag);
+        QCOMPARE(one.row(1).lag, 0);
+        QVERIFY(!one.row(3).lag);
         for (const int offset : {7, 8}) one.fetch(3, offset);
-        QVERIFY(one.row(3).lag == 2 && !one.row(3).out_of_sync_for);
+        QCOMPARE(one.row(3).lag, 2);
+        QVERIFY(!one.row(3).out_of_sync_for);
         one.leader.written(Offset(12), one.now += 1s);
         one.fetch(3, 10);
-        QVERIFY(one.row(3).out_of_sync_for == 1s);
+        QCOMPARE(one.row(3).out_of_sync_for, 1s);
         one.fetch(2, 12);
         one.leader.written(Offset(12), one.now += 5s);
-        QVERIFY(one.row(2).out_of_sync_for == 0s);
+        QCOMPARE(one.row(2).out_of_sync_for, 0s);
         one.fetch(2, 11); // It has lost an unsynced record.
-        QVERIFY(one.row(2).out_of_sync_for == 5s);
+        QCOMPARE(one.row(2).out_of_sync_for, 5s);
     }
     void a_leader_that_was_reassigned_stays_in_its_proposals() {
         IsrFixture one({1, 2, 3});

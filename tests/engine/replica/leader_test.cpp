@@ -39,7 +39,7 @@ private slots:
     void a_single_replica_commits_what_it_has_written() {
         Leader leader = lone_leader();
         leader.wait(7, Offset(5), later);
-        QVERIFY(leader.written(Offset(4), start).completed.empty());
+        VERIFY_EMPTY(leader.written(Offset(4), start).completed);
         QCOMPARE(leader.high_watermark().value, 4);
         const auto answered = leader.written(Offset(5), start).completed;
         QCOMPARE(answered.size(), std::size_t{1});
@@ -78,7 +78,7 @@ private slots:
         const auto answered = leader.expire(later).completed;
         QCOMPARE(answered.size(), std::size_t{1});
         QCOMPARE(answered[0].code, ErrorCode::request_timed_out);
-        QVERIFY(leader.expire(later).completed.empty());
+        VERIFY_EMPTY(leader.expire(later).completed);
         QCOMPARE(leader.next_deadline(), Instant::max());
     }
     void a_resigning_leader_fails_all_pending_produce_requests() {

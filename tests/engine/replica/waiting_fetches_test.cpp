@@ -29,14 +29,14 @@ private slots:
     void min_bytes_is_summed_over_all_partitions_of_a_fetch() {
         WaitingFetches waiting;
         waiting.wait(1, {p0, p1}, 100, a_moment_later);
-        QVERIFY(waiting.readable(p0, 50).empty());
+        VERIFY_EMPTY(waiting.readable(p0, 50));
         QCOMPARE(waiting.readable(p1, 50), Ids{1});
-        QVERIFY(waiting.readable(p0, 50).empty());
+        VERIFY_EMPTY(waiting.readable(p0, 50));
     }
     void a_partition_listed_twice_in_a_fetch_counts_once() {
         WaitingFetches waiting;
         waiting.wait(1, {p0, p0}, 100, a_moment_later);
-        QVERIFY(waiting.readable(p0, 60).empty());
+        VERIFY_EMPTY(waiting.readable(p0, 60));
         QCOMPARE(waiting.readable(p0, 60), Ids{1});
     }
     void fetches_expire_in_deadline_order() {
@@ -60,7 +60,7 @@ private slots:
         waiting.wait(1, {p0}, 1, a_moment_later);
         waiting.forget(1);
         waiting.forget(1);
-        QVERIFY(waiting.readable(p0, 10).empty());
+        VERIFY_EMPTY(waiting.readable(p0, 10));
         waiting.check_invariants();
     }
 };

@@ -111,7 +111,8 @@ private slots:
         QVERIFY(std::ranges::equal(bytes.subspan(records::header_size),
                                    original.bytes().subspan(records::header_size)));
         const records::BatchHeader header = *records::parse_header(bytes);
-        QVERIFY(records::crc_matches(bytes) && !header.transactional());
+        QVERIFY(records::crc_matches(bytes));
+        QVERIFY(!header.transactional());
         QCOMPARE(header.producer_id, 77);
         QCOMPARE(header.base_sequence, 7);
         QCOMPARE(checkpoint.positions.back().source, 42);
@@ -130,7 +131,8 @@ private slots:
         QCOMPARE(records::parse_header(output[0].bytes.bytes())->last_offset_delta, 3);
         QCOMPARE(checkpoint.syncs.translate(5), 2);
         const Position& end = checkpoint.positions.back();
-        QVERIFY(end.batch_crc != 0 && end == (Position{11, 4, -1, end.batch_crc}));
+        QCOMPARE_NE(end.batch_crc, 0);
+        QCOMPARE(end, (Position{11, 4, -1, end.batch_crc}));
     }
     void log_append_time_becomes_the_records_timestamp() {
         records::BatchOptions options;
@@ -164,7 +166,7 @@ private slots:
             else
                 ++rejected;
         }
-        QVERIFY(rejected > 1000);
+        QCOMPARE_GT(rejected, 1000);
     }
     void the_checksum_covers_every_part_of_a_record() {
         const auto text = [](const char* it) { return std::optional(base::as_bytes(it)); };
@@ -186,8 +188,9 @@ private slots:
         checkpoint.syncs.record_copied({1, 0, 2});
         const auto bytes = encode(checkpoint);
         const Checkpoint decoded = *decode_checkpoint(bytes);
-        QVERIFY(decoded.positions == checkpoint.positions &&
-                decoded.syncs.runs() == checkpoint.syncs.runs() && decoded.target_id == checkpoint.target_id);
+        QCOMPARE(decoded.positions, checkpoint.positions);
+        QCOMPARE(decoded.syncs.runs(), checkpoint.syncs.runs());
+        QCOMPARE(decoded.target_id, checkpoint.target_id);
         for (std::size_t size = 0; size < bytes.size(); ++size)
             QVERIFY(!decode_checkpoint(base::Bytes(bytes).first(size)));
     }
@@ -198,8 +201,8 @@ private slots:
         ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);
         search.observe(earlier);
         search.observe(checkpoint_at({{0, 0, -1}, {17, 12, 3}}, 2)); // Its batch lost the race.
-        QVERIFY(search.outcome() == Outcome::resumed);
-        QVERIFY(search.result().positions == (std::vector<Position>{{15, 10, 3}}));
+        QCOMPARE(search.outcome(), Outcome::resumed);
+        QCOMPARE(search.result().positions, (std::vector<Position>{{15, 10, 3}}));
         QCOMPARE(search.result().syncs.runs().size(), std::size_t{1});
         QCOMPARE(search.result().floor(25).target, 10);
     }
@@ -207,34 +210,37 @@ private slots:
         auto bytes = encode(checkpoint_at({{3, 2, 1, 77}}));
         bytes[7] = 1;
         bytes.resize(bytes.size() - 8);
-        QVERIFY(decode_checkpoint(bytes).value().acknowledged() == (Position{3, 2, 1}));
+        QCOMPARE(decode_checkpoint(bytes).value().acknowledged(), (Position{3, 2, 1}));
     }
     void the_last_batch_decides_between_two_announcements() {
         ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);
         search.observe(checkpoint_at({{0, 0, -1}, {15, 10, 3, 111}}));
         search.observe(checkpoint_at({{0, 0, -1}, {40, 10, 3, 222}}, 2));
         QVERIFY(search.is_ambiguous());
-        QVERIFY(search.resolve(111) && search.result().acknowledged().source == 15);
-        QVERIFY(search.resolve(222) && search.result().acknowledged().source == 40);
-        QVERIFY(!search.resolve(333) && search.result().acknowledged().source == 15);
+        QVERIFY(search.resolve(111));
+        QCOMPARE(search.result().acknowledged().source, 15);
+        QVERIFY(search.resolve(222));
+        QCOMPARE(search.result().acknowledged().source, 40);
+        QVERIFY(!search.resolve(333));
+        QCOMPARE(search.result().acknowledged().source, 15);
     }
     void a_target_that_cannot_be_continued_is_refused() {
         const Checkpoint saved = checkpoint_at({{10, 10, 0}});
         Checkpoint other_source = saved, recreated = saved, deleted_target = saved;
         other_source.source_cluster = "west";
         recreated.source_id.bytes[0] = deleted_target.target_id.bytes[0] = 1;
-        QVERIFY(outcome_at(0, 0, {}) == Outcome::fresh);
-        QVERIFY(outcome_at(7, 7, {}) == Outcome::fresh);
-        QVERIFY(outcome_at(0, 7, {}) == Outcome::foreign_records);
-        QVERIFY(outcome_at(0, 11, {saved}) == Outcome::foreign_records);
-        QVERIFY(outcome_at(11, 11, {saved}) == Outcome::foreign_records);
-        QVERIFY(outcome_at(0, 10, {other_source}) == Outcome::other_source);
-        QVERIFY(outcome_at(0, 10, {saved, other_source}) == Outcome::other_source);
-        QVERIFY(outcome_at(0, 10, {other_source, saved}) == Outcome::resumed);
-        QVERIFY(outcome_at(0, 10, {recreated}) == Outcome::recreated);
-        QVERIFY(outcome_at(0, 10, {deleted_target}) == Outcome::foreign_records);
-        QVERIFY(outcome_at(0, 0, {deleted_target}) == Outcome::fresh);
-        QVERIFY(outcome_at(0, 10, {checkpoint_at({{10, 10, 0}}, 6), saved}) == Outcome::superseded);
+        QCOMPARE(outcome_at(0, 0, {}), Outcome::fresh);
+        QCOMPARE(outcome_at(7, 7, {}), Outcome::fresh);
+        QCOMPARE(outcome_at(0, 7, {}), Outcome::foreign_records);
+        QCOMPARE(outcome_at(0, 11, {saved}), Outcome::foreign_records);
+        QCOMPARE(outcome_at(11, 11, {saved}), Outcome::foreign_records);
+        QCOMPARE(outcome_at(0, 10, {other_source}), Outcome::other_source);
+        QCOMPARE(outcome_at(0, 10, {saved, other_source}), Outcome::other_source);
+        QCOMPARE(outcome_at(0, 10, {other_source, saved}), Outcome::resumed);
+        QCOMPARE(outcome_at(0, 10, {recreated}), Outcome::recreated);
+        QCOMPARE(outcome_at(0, 10, {deleted_target}), Outcome::foreign_records);
+        QCOMPARE(outcome_at(0, 0, {deleted_target}), Outcome::fresh);
+        QCOMPARE(outcome_at(0, 10, {checkpoint_at({{10, 10, 0}}, 6), saved}), Outcome::superseded);
     }
     void newest_records_are_shared_among_the_partitions() {
         QCOMPARE(divide_evenly(10, {100, 1, 0, 100}), (Offsets{4, 1, 0, 5}));
@@ -245,8 +251,8 @@ private slots:
                                        {"min.insync.replicas", "2"},
                                        {"leader.replication.throttled.replicas", "*"}},
                                       {{"segment.ms", "9"}});
-        QVERIFY(initial_configs(source, false) == (Configs{{"retention.ms", "5"}}));
-        QVERIFY(initial_configs(source, true).contains("min.insync.replicas"));
+        QCOMPARE(initial_configs(source, false), (Configs{{"retention.ms", "5"}}));
+        VERIFY_CONTAINS(initial_configs(source, true), "min.insync.replicas");
     }
     void the_target_must_keep_what_the_source_holds() {
         const auto source = described({}, {{"retention.ms", "-1"},
@@ -258,15 +264,16 @@ private slots:
                                            {"max.message.bytes", "8"},
                                            {"cleanup.policy", "delete"},
                                            {"min.insync.replicas", "2"}});
-        QVERIFY(required_configs(source, target, 1) == (Configs{{"retention.ms", "-1"},
-                                                                {"max.message.bytes", "9"},
-                                                                {"cleanup.policy", "compact"},
-                                                                {"min.insync.replicas", "1"}}));
-        QVERIFY(required_configs(source, source, 1).empty());
+        QCOMPARE(required_configs(source, target, 1), (Configs{{"retention.ms", "-1"},
+                                                               {"max.message.bytes", "9"},
+                                                               {"cleanup.policy", "compact"},
+                                                               {"min.insync.replicas", "1"}}));
+        VERIFY_EMPTY(required_configs(source, source, 1));
     }
     void patterns_match_whole_names() {
-        QVERIFY(is_selected("orders", {"x", "ord.*"}) && !is_selected("orders", {"ord"}) &&
-                !is_selected("orders", {".*"}, {"o.*"}));
+        QVERIFY(is_selected("orders", {"x", "ord.*"}));
+        QVERIFY(!is_selected("orders", {"ord"}));
+        QVERIFY(!is_selected("orders", {".*"}, {"o.*"}));
         QVERIFY(!check_patterns({"*"}));
         QVERIFY(is_internal_topic(checkpoint_topic, false));
     }
@@ -274,10 +281,10 @@ private slots:
         api::Acl acl;
         acl.resource = {api::ResourceKind::topic, "orders", api::PatternKind::literal};
         acl.operation = api::Operation::all;
-        QVERIFY(mirrored_acl(acl, {"orders"})->operation == api::Operation::read);
+        QCOMPARE(mirrored_acl(acl, {"orders"})->operation, api::Operation::read);
         QVERIFY(!mirrored_acl(acl, {"orders2"}));
         acl.resource.pattern = api::PatternKind::prefixed;
-        QVERIFY(matching_names(acl.resource, {"a", "orders2", "z"}) == std::vector<std::string>{"orders2"});
+        QCOMPARE(matching_names(acl.resource, {"a", "orders2", "z"}), std::vector<std::string>{"orders2"});
         QVERIFY(!mirrored_acl(acl, {"orders"}));
     }
 };

@@ -98,7 +98,7 @@ private Q_SLOTS:
                        {{"ID", base::as_bytes(std::string_view("7"))},
                         {"trace", base::as_bytes(std::string_view("t"))}}));
         const std::string text = f.key;
-        QVERIFY(text != "7");
+        QCOMPARE_NE(text, "7");
         QCOMPARE(f.value, "{\"id\":" + text + '}');
         QCOMPARE(f.headers, (std::vector<std::string>{text, "t"}));
         QVERIFY(f.mask("{}", "\0\0\0\0\0\0\0\7"s));
@@ -110,11 +110,13 @@ private Q_SLOTS:
         std::set<std::int64_t> seen;
         for (std::int64_t number = -200; number < 200; ++number) {
             const std::int64_t masked = pseudonyms.of_integer(number);
-            QVERIFY(seen.insert(masked).second && std::in_range<std::int32_t>(masked));
+            QVERIFY(seen.insert(masked).second);
+            QVERIFY(std::in_range<std::int32_t>(masked));
         }
-        QVERIFY(pseudonyms.of_integer(INT64_MAX) > INT32_MAX && pseudonyms.of_integer(INT64_MIN) < INT32_MIN);
-        QVERIFY(Pseudonyms("other").of_integer(1) != pseudonyms.of_integer(1));
-        QVERIFY(Pseudonyms("other").of_text("ann") != pseudonyms.of_text("ann"));
+        QCOMPARE_GT(pseudonyms.of_integer(INT64_MAX), INT32_MAX);
+        QCOMPARE_LT(pseudonyms.of_integer(INT64_MIN), INT32_MIN);
+        QCOMPARE_NE(Pseudonyms("other").of_integer(1), pseudonyms.of_integer(1));
+        QCOMPARE_NE(Pseudonyms("other").of_text("ann"), pseudonyms.of_text("ann"));
     }
 
     void avro_stays_valid_for_unions_enums_and_logical_types() {
@@ -162,7 +164,9 @@ private Q_SLOTS:
                       "message P { string full_name = 1; bytes photo = 2; int32 n = 3; } }");
         const std::string record = f.frame("{'people':{'5':{'full_name':'Ann','photo':'Qm9i','n':3}}}");
         QVERIFY(f.mask(record));
-        QVERIFY(!has_text(f.value, "Ann") && !has_text(f.value, "Bob") && has_text(f.decoded(), "'n':3"));
+        QVERIFY(!has_text(f.value, "Ann"));
+        QVERIFY(!has_text(f.value, "Bob"));
+        QVERIFY(has_text(f.decoded(), "'n':3"));
         QVERIFY(!f.mask(record + "\x4a\x03"
                                  "Ann"));
     }
@@ -177,7 +181,8 @@ private Q_SLOTS:
         QVERIFY(f.mask(in_bytes("Ann")));
         QCOMPARE(f.value, in_bytes(pseudonym));
         QVERIFY(f.mask(double_quoted("{'outbox':'\\'{\\\\\\'name\\\\\\':\\\\\\'Ann\\\\\\'}\\''}")));
-        QVERIFY(has_text(f.value, pseudonym) && !has_text(f.value, "Ann"));
+        QVERIFY(has_text(f.value, pseudonym));
+        QVERIFY(!has_text(f.value, "Ann"));
         QVERIFY(f.mask(double_quoted("{'line':'\\'name\\' is missing'}")));
     }
 
@@ -323,7 +328,8 @@ private Q_SLOTS:
     void a_masked_map_loses_the_keys_that_are_data() {
         MaskFixture f({"contacts"});
         QVERIFY(f.mask(double_quoted("{'contacts':{'ann@shop.vn':{'first name':'x'},'+84 912 345 678':1}}")));
-        QVERIFY(!has_text(f.value, "shop.vn") && !has_text(f.value, "912 345"));
+        QVERIFY(!has_text(f.value, "shop.vn"));
+        QVERIFY(!has_text(f.value, "912 345"));
         QVERIFY(has_text(f.value, "first name"));
     }
 
@@ -347,7 +353,8 @@ private Q_SLOTS:
                          "{'type':'record','name':'R','fields':[{'name':'email','type':'string'},{'name':'"
                          "data','type':'bytes'}]}");
         QVERIFY(avro.mask(avro.frame("{'email':'','data':'0x000000000106416e6e00'}")));
-        QVERIFY(has_text(avro.value, Pseudonyms("secret").of_text("Ann")) && !has_text(avro.value, "Ann"));
+        QVERIFY(has_text(avro.value, Pseudonyms("secret").of_text("Ann")));
+        QVERIFY(!has_text(avro.value, "Ann"));
 
         MaskFixture f({"email"}, SchemaType::protobuf,
                       "syntax = 'proto3'; message M { string email = 1; bytes data = 2; }");
@@ -385,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(!f.mask(double_quoted("{'name':'Ann Nguyen','text':'Dear Ann Nguyen'}")));
         QVERIFY(f.mask(double_quoted("{'type':'customer','customer':1,'text':'new customer'}")));
         QVERIFY(!f.mask("plain text"));
-        QVERIFY(f.masker.fingerprint() != MaskFixture({"@value.text"}).masker.fingerprint());
+        QCOMPARE_NE(f.masker.fingerprint(), MaskFixture({"@value.text"}).masker.fingerprint());
     }
 
     void fields_of_every_type_can_be_replaced_when_they_are_not_kept() {
@@ -432,14 +439,16 @@ private Q_SLOTS:
                       "B = 1; } message P { E blood = 1; } }",
                       {"n"});
         QVERIFY(f.mask(f.frame("{'people':{'5':{'blood':'B'}},'n':3}")));
-        QVERIFY(has_text(f.decoded(), "'n':3") && !has_text(f.decoded(), "'5'"));
+        QVERIFY(has_text(f.decoded(), "'n':3"));
+        QVERIFY(!has_text(f.decoded(), "'5'"));
     }
 
     void the_schema_in_connects_envelope_is_not_masked() {
         MaskFixture f({"name"});
         QVERIFY(f.mask(
             R"({"schema":{"type":"struct","optional":false,"name":"Order"},"payload":{"name":"Ann"}})"));
-        QVERIFY(has_text(f.value, "'name':'Order'") && !has_text(f.value, "Ann"));
+        QVERIFY(has_text(f.value, "'name':'Order'"));
+        QVERIFY(!has_text(f.value, "Ann"));
     }
 
     void a_registry_that_cannot_be_asked_is_an_error() {

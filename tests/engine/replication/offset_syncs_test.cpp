@@ -43,9 +43,9 @@ private slots:
                 exact[offsets.emplace_back(source += 1 + std::int64_t(rng.below(2)))] = target++;
             syncs.record_copied(offsets, first);
         }
-        QVERIFY(syncs.runs().size() <= 64);
+        QCOMPARE_LE(syncs.runs().size(), 64);
         for (std::int64_t offset = 0; offset <= source; ++offset)
-            QVERIFY(syncs.translate(offset) <= exact.lower_bound(offset)->second);
+            QCOMPARE_LE(syncs.translate(offset), exact.lower_bound(offset)->second);
         QCOMPARE(syncs.translate(source + 1), target);
     }
     void floor_and_ceiling_stay_exact_after_compacting() {
@@ -59,7 +59,8 @@ private slots:
         }
         for (std::int64_t offset = 0; offset <= source; ++offset) {
             const auto below = *syncs.floor(offset), above = *syncs.ceiling({offset, 0});
-            QVERIFY(below.source <= offset && above.source >= offset);
+            QCOMPARE_LE(below.source, offset);
+            QCOMPARE_GE(above.source, offset);
             QCOMPARE(below.target, exact.lower_bound(below.source)->second);
             QCOMPARE(above.target, exact.at(above.source));
         }

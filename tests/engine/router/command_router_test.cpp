@@ -47,7 +47,7 @@ private slots:
         RouterFixture f;
         f.add_delete_topic([]() -> base::Result<> { return base::Error(ErrorCode::broker_not_available); });
         QCOMPARE(f.submit(api::DeleteTopic{"orders"}), ErrorCode::broker_not_available);
-        QVERIFY(f.deleted.empty());
+        VERIFY_EMPTY(f.deleted);
     }
     void a_decorator_decides_whether_the_original_handler_runs() {
         RouterFixture f;
@@ -68,7 +68,8 @@ private slots:
         const auto id =
             f.responder.request_with_callback([&](api::ResponseBody body) { done = body.is<api::Done>(); });
         f.commands.dispatch(id, api::DeleteTopic{"orders"});
-        QVERIFY(done && f.responses.empty());
+        QVERIFY(done);
+        VERIFY_EMPTY(f.responses);
     }
     void capabilities_follow_from_the_registered_commands() {
         RouterFixture f;

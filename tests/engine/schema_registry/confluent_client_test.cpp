@@ -51,7 +51,7 @@ private slots:
         QVERIFY(client.check_schema({"new", {{}, "{", {}}}, {}).value().invalid);
         QVERIFY(!client.check_schema({"new", {{}, "\"int\"", {}}}, {}).value().invalid);
         const api::SchemaSettings expected{serde::CompatibilityLevel::full, {}};
-        QVERIFY(client.describe_settings({}, {}).value().global == expected);
+        QCOMPARE(client.describe_settings({}, {}).value().global, expected);
     }
 
     void an_invalid_schema_has_its_position_and_no_control_characters() {
@@ -65,8 +65,8 @@ private slots:
         for (const std::string& body : std::vector<std::string>{"", "{}", "[1]", std::string(100'000, '[')}) {
             auto client =
                 scripted_registry({{"GET /subjects", {200, body}}, {"GET /schemas/ids/1", {200, body}}});
-            QVERIFY(client.list_subjects({}, {}).error().code == ErrorCode::corrupt_message);
-            QVERIFY(client.get_schema({1, {}, 1}, {}).error().code == ErrorCode::corrupt_message);
+            QCOMPARE(client.list_subjects({}, {}).error().code, ErrorCode::corrupt_message);
+            QCOMPARE(client.get_schema({1, {}, 1}, {}).error().code, ErrorCode::corrupt_message);
         }
     }
 
@@ -78,7 +78,7 @@ private slots:
         schema_registry::ConfluentClient endless({}, [&](const auto&, schema_registry::Stop) {
             return http::ClientResponse{200, {}, referring_to(std::to_string(++calls))};
         });
-        QVERIFY(endless.get_schema({{}, "a", 1}, {}).error().code == ErrorCode::invalid_request);
+        QCOMPARE(endless.get_schema({{}, "a", 1}, {}).error().code, ErrorCode::invalid_request);
     }
 
     void disconnecting_fails_running_and_queued_commands_once() {
@@ -104,8 +104,8 @@ private slots:
         loop.start();
         loop.run([&] { commands.dispatch(3, api::ListSubjects{}); });
         loop.stop();
-        QVERIFY(codes == (std::vector{ErrorCode::operation_not_attempted, ErrorCode::operation_not_attempted,
-                                      ErrorCode::unsupported_version}));
+        QCOMPARE(codes, (std::vector{ErrorCode::operation_not_attempted, ErrorCode::operation_not_attempted,
+                                     ErrorCode::unsupported_version}));
     }
 };
 

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(registry.send("POST", "/subjects/orders", with_money_of(long_field)), "40403");
         QCOMPARE(registry.add("orders", with_money_of(int_field)), 2);
         registry.send("GET", "/schemas/ids/2?format=resolved&subject=orders");
-        QVERIFY(registry.text("schema").contains(int_field));
+        VERIFY_CONTAINS(registry.text("schema"), int_field);
         QCOMPARE(registry.text("subject"), "orders");
     }
 
@@ -118,12 +118,12 @@ private Q_SLOTS:
     void errors_say_where_the_problem_is() {
         MemoryRegistry registry;
         QCOMPARE(registry.add("s", {{"schema", "{\n  \"type\": nope}"}}), 42201);
-        QVERIFY(registry.text("message").contains("line 2, column "));
+        VERIFY_CONTAINS(registry.text("message"), "line 2, column ");
         registry.add("s", avro(""));
         QCOMPARE(registry.add("s", avro(int_field)), 40901);
-        QVERIFY(registry.text("message").contains("version 1 at Order.a"));
+        VERIFY_CONTAINS(registry.text("message"), "version 1 at Order.a");
         QCOMPARE(registry.send("POST", "/subjects/s", avro("", "Ordre")), "40403");
-        QVERIFY(registry.text("message").contains("Ordre"));
+        VERIFY_CONTAINS(registry.text("message"), "Ordre");
         QCOMPARE(registry.send("GET", "/subjects/t/versions/1"), "40401");
         QCOMPARE(registry.send("GET", "/subjects/s/versions/2"), "40402");
         QCOMPARE(registry.send("POST", "/compatibility/subjects/t/versions/3", avro("")), "40402");
@@ -160,7 +160,7 @@ private Q_SLOTS:
         registry.restart();
         QCOMPARE(registry.send("DELETE", "/subjects/s"), "40404");
         QCOMPARE(registry.send("GET", "/subjects"), "[]");
-        QVERIFY(registry.send("GET", "/schemas/ids/2/schema").contains("long"));
+        VERIFY_CONTAINS(registry.send("GET", "/schemas/ids/2/schema"), "long");
         QCOMPARE(registry.send("DELETE", "/subjects/s?permanent=true"), "[1,2]");
         registry.append(encode(NoopRecord()));
         registry.restart();
@@ -235,15 +235,15 @@ private Q_SLOTS:
         QCOMPARE(registry.add("s", sent), 1);
         registry.send("PUT", "/mode", {{"mode", "READWRITE"}});
         QCOMPARE(registry.add("s", sent), 2);
-        QVERIFY(registry.text("schema").contains(u"message TEntry"));
-        QVERIFY(registry.send("GET", "/schemas/ids/1/schema").contains(u"map<string, bool>"));
+        VERIFY_CONTAINS(registry.text("schema"), u"message TEntry");
+        VERIFY_CONTAINS(registry.send("GET", "/schemas/ids/1/schema"), u"map<string, bool>");
     }
 
     void records_have_confluents_format_and_damaged_ones_change_nothing() {
         MemoryRegistry registry;
         const std::string key = R"({"keytype":"SCHEMA","subject":"s","version":1,"magic":1})";
         registry.add("s", {{"schema", R"("int")"}});
-        QVERIFY(registry.log.at(0).key == key);
+        QCOMPARE(registry.log.at(0).key, key);
         QVERIFY(!registry.append({key, "{"}));
         QVERIFY(!registry.append({key, R"({"id":1,"schema":"\"long\""})"}));
         QVERIFY(registry.append({R"({"keytype":"CONTEXT","magic":0})", "{}"}));

@@ -254,11 +254,14 @@ private slots:
         acls.allow("alice", Op::write, "orders", PatternType::prefixed, "10.0.0.1");
         acls.allow("bob", Op::all, "audit");
         acls.deny("*", Op::write, "orders");
-        QVERIFY(may("alice", Op::write) && may("bob", Op::write) && may("admin", Op::write));
-        QVERIFY(!may("alice", Op::read) && !may("alice", Op::write, "10.0.0.2"));
+        QVERIFY(may("alice", Op::write));
+        QVERIFY(may("bob", Op::write));
+        QVERIFY(may("admin", Op::write));
+        QVERIFY(!may("alice", Op::read));
+        QVERIFY(!may("alice", Op::write, "10.0.0.2"));
         acls.deny("alice", Op::all, "*");
         QVERIFY(!may("alice", Op::write));
-        QVERIFY(parse_super_users("; ;").empty());
+        VERIFY_EMPTY(parse_super_users("; ;"));
     }
 
     void alter_configs_implies_only_describe_configs() {

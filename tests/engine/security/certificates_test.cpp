@@ -85,7 +85,9 @@ private slots:
         QVERIFY(info);
         QCOMPARE(info->subject, "CN=app,O=Acme");
         QCOMPARE(info->issuer, "CN=Riparium");
-        QVERIFY(!info->node && !info->authority && info->names.empty());
+        QVERIFY(!info->node);
+        QVERIFY(!info->authority);
+        VERIFY_EMPTY(info->names);
     }
 
     void a_node_certificate_is_valid_for_its_names_only() {
@@ -102,7 +104,8 @@ private slots:
         QCOMPARE(verify_name("other", nullptr), X509_V_ERR_HOSTNAME_MISMATCH);
         QCOMPARE(verify_name(nullptr, "127.10.1.2"), X509_V_ERR_IP_ADDRESS_MISMATCH);
         const auto info = describe(issued->certificates);
-        QVERIFY(info && info->node);
+        QVERIFY(info);
+        QVERIFY(info->node);
         QCOMPARE(info->names,
                  (std::vector<std::string>{"127.10.1.1", "0:0:0:0:0:0:0:1", "localhost", "*.b.example"}));
     }
@@ -116,7 +119,7 @@ private slots:
                  X509_V_ERR_CERT_NOT_YET_VALID);
         const auto other = create_ca("CN=Riparium", validity_period(now, 3650));
         QVERIFY(other);
-        QVERIFY(verify_result(issued->certificates, other->certificates) != X509_V_OK);
+        QCOMPARE_NE(verify_result(issued->certificates, other->certificates), X509_V_OK);
         QVERIFY(signed_by(issued->certificates, test_ca().certificates));
         QVERIFY(!signed_by(issued->certificates, other->certificates));
     }
@@ -139,7 +142,7 @@ private slots:
         const auto before = describe(issued->certificates), after = describe(*next);
         QCOMPARE(after->names, before->names);
         QVERIFY(after->node);
-        QVERIFY(after->serial != before->serial);
+        QCOMPARE_NE(after->serial, before->serial);
         QCOMPARE(verify_result(*next, test_ca().certificates,
                                {.purpose = X509_PURPOSE_SSL_SERVER, .at = now + 600 * day}),
                  X509_V_OK);
@@ -147,7 +150,8 @@ private slots:
 
     void a_revoked_certificate_is_rejected() {
         const auto gone = issue(test_ca(), client("CN=gone")), stays = issue(test_ca(), client("CN=stays"));
-        QVERIFY(gone && stays);
+        QVERIFY(gone);
+        QVERIFY(stays);
         const std::vector<std::string> serials{describe(gone->certificates)->serial};
         const auto list = revocation_list(test_ca(), serials, now);
         QVERIFY(list);
@@ -157,23 +161,24 @@ private slots:
         QCOMPARE(verify_result(stays->certificates, test_ca().certificates, {.revocations = *list}),
                  X509_V_OK);
         QVERIFY(!revocation_list(test_ca(), std::vector<std::string>{"no serial"}, now));
-        QVERIFY(revoked_serials(*revocation_list(test_ca(), {}, now))->empty());
+        VERIFY_EMPTY(*revoked_serials(*revocation_list(test_ca(), {}, now)));
     }
 
     void an_invalid_imported_identity_gets_a_descriptive_error() {
         const auto issued = issue(test_ca(), client("CN=app")), other = issue(test_ca(), client("CN=other"));
-        QVERIFY(issued && other);
+        QVERIFY(issued);
+        QVERIFY(other);
         QVERIFY(check_identity(*issued, now));
         const auto error_of = [](const Identity& identity, base::TimestampMs at) {
             const auto checked = check_identity(identity, at);
             return QString::fromStdString(checked ? std::string() : checked.error().detail);
         };
-        QVERIFY(error_of({issued->certificates, other->key}, now)
-                    .contains("does not match the certificate of CN=app"));
-        QVERIFY(error_of(*issued, now + 366 * day).contains("expired on 2028-01-15"));
-        QVERIFY(error_of(*issued, now - day).contains("not valid before 2027-01-15"));
-        QVERIFY(error_of({"rubbish", issued->key}, now).contains("not in PEM"));
-        QVERIFY(error_of({issued->certificates, ""}, now).contains("key is not in PEM"));
+        VERIFY_CONTAINS(error_of({issued->certificates, other->key}, now),
+                        "does not match the certificate of CN=app");
+        VERIFY_CONTAINS(error_of(*issued, now + 366 * day), "expired on 2028-01-15");
+        VERIFY_CONTAINS(error_of(*issued, now - day), "not valid before 2027-01-15");
+        VERIFY_CONTAINS(error_of({"rubbish", issued->key}, now), "not in PEM");
+        VERIFY_CONTAINS(error_of({issued->certificates, ""}, now), "key is not in PEM");
     }
 
     void only_a_ca_can_sign() {
@@ -181,7 +186,7 @@ private slots:
         QVERIFY(issued);
         const auto refused = issue(*issued, client("CN=forged"));
         QVERIFY(!refused);
-        QVERIFY(QString::fromStdString(refused.error().detail).contains("not a CA certificate"));
+        VERIFY_CONTAINS(QString::fromStdString(refused.error().detail), "not a CA certificate");
         QVERIFY(!issue({test_ca().certificates, issued->key}, client("CN=forged")));
     }
 

@@ -72,7 +72,7 @@ private slots:
     void the_tokens_of_rfc_7515_are_valid_until_they_expire() {
         for (const auto& [token, keys] : {std::pair(rsa_token, rsa_keys), std::pair(ec_token, ec_keys)}) {
             const auto read = validate_jwt(token, issued_with(keys), in_time);
-            QVERIFY2(read, read ? "" : read.error().detail.c_str());
+            QVERIFY(read);
             QCOMPARE(read->user, std::string("joe"));
             QCOMPARE(read->expires, in_time + 1000);
             const auto late = validate_jwt(token, issued_with(keys), too_late);
@@ -154,7 +154,9 @@ private slots:
                 pss_modulus, id, use);
             return check_jwks(keys) && validate_jwt(pss_token, issued_with(keys), in_time);
         };
-        QVERIFY(is_valid("a", "sig") && !is_valid("b", "sig") && !is_valid("a", "enc"));
+        QVERIFY(is_valid("a", "sig"));
+        QVERIFY(!is_valid("b", "sig"));
+        QVERIFY(!is_valid("a", "enc"));
         const auto named = std::string(ec_keys).insert(10, R"("kid":"b",)");
         QVERIFY(validate_jwt(ec_token, issued_with(named), in_time)); // This token names no key.
     }
@@ -181,7 +183,8 @@ private slots:
 
     void a_token_is_valid_from_its_start_minus_the_clock_skew() {
         const auto token = unsigned_token(R"({"sub":"dev","nbf":31,"exp":1e12,"aud":[7,"kafka"]})");
-        QVERIFY(validate_jwt(token, {.audiences = {"kafka"}}, 1000) && !validate_jwt(token, {}, 999));
+        QVERIFY(validate_jwt(token, {.audiences = {"kafka"}}, 1000));
+        QVERIFY(!validate_jwt(token, {}, 999));
         QVERIFY(validate_jwt(unsigned_token(R"({"sub":"dev","exp":0})"), {}, 0));
         QVERIFY(!validate_jwt(unsigned_token(R"({"sub":"dev","exp":-1})"), {}, 0));
     }

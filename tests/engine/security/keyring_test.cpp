@@ -33,7 +33,7 @@ private slots:
         QCOMPARE(unsealed(key, seal(key, {}, "a"), "a"), "");
         QCOMPARE(unsealed(other, sealed, "a"), "(refused)");
         QCOMPARE(unsealed(key, sealed, "b"), "(refused)");
-        QVERIFY(seal(key, base::as_bytes("orders"), "a") != sealed); // Every call uses a new nonce.
+        QCOMPARE_NE(seal(key, base::as_bytes("orders"), "a"), sealed); // Every call uses a new nonce.
         for (std::size_t i = 0; i < sealed.size(); ++i) {
             sealed[i] ^= 1U;
             QCOMPARE(unsealed(key, sealed, "a"), "(refused)");
@@ -62,12 +62,14 @@ private slots:
         QVERIFY(parsed);
         QCOMPARE(parsed->current(), 2U);
         QCOMPARE(parsed->keys().size(), 2U);
-        QVERIFY(parsed->keys()[0].state == KeyState::disabled && parsed->keys()[1].current);
+        QCOMPARE(parsed->keys()[0].state, KeyState::disabled);
+        QVERIFY(parsed->keys()[1].current);
         QCOMPARE(parsed->keys()[1].created_ms, keyring_now + keyring_day);
         const auto before = ring.key(2), after = parsed->key(2);
-        QVERIFY(before && after);
+        QVERIFY(before);
+        QVERIFY(after);
         QVERIFY(std::ranges::equal((*before)->bytes(), (*after)->bytes()));
-        QVERIFY(text.find((*before)->text().substr(0, 64)) == std::string::npos);
+        VERIFY_NOT_CONTAINS(text, (*before)->text().substr(0, 64));
     }
 
     void a_wrong_master_key_and_a_damaged_keyring_give_different_errors() {
@@ -75,11 +77,11 @@ private slots:
         const std::string text = Keyring(master, keyring_now).text();
         const auto other = Keyring::parse(text, SecretKey::random());
         QVERIFY(!other);
-        QVERIFY(keyring_error_text(other.error()).contains("does not match the keyring"));
+        VERIFY_CONTAINS(keyring_error_text(other.error()), "does not match the keyring");
         for (std::size_t cut = 0; cut + 2 < text.size(); cut += 7) {
             const auto damaged = Keyring::parse(text.substr(0, cut), master);
             QVERIFY(!damaged);
-            QVERIFY(keyring_error_text(damaged.error()).contains("corrupt"));
+            VERIFY_CONTAINS(keyring_error_text(damaged.error()), "corrupt");
         }
         std::string changed = text;
         changed[text.find("\"key\":\"") + 40] ^= 1; // another hexadecimal digit
@@ -103,19 +105,23 @@ private slots:
         QVERIFY(ring.disable(1));
         const auto refused = ring.key(1);
         QVERIFY(!refused);
-        QVERIFY(keyring_error_text(refused.error()).contains("enable it"));
+        VERIFY_CONTAINS(keyring_error_text(refused.error()), "enable it");
         QVERIFY(ring.enable(1));
         QVERIFY(ring.key(1));
-        QVERIFY(!ring.enable(7) && !ring.disable(7) && !ring.key(7));
+        QVERIFY(!ring.enable(7));
+        QVERIFY(!ring.disable(7));
+        QVERIFY(!ring.key(7));
     }
 
     void a_key_is_deleted_after_its_waiting_period() {
         Keyring ring(SecretKey::random(), keyring_now);
         ring.rotate(keyring_now);
         ring.rotate(keyring_now);
-        QVERIFY(!ring.schedule_deletion(1, keyring_now, 6) && !ring.schedule_deletion(1, keyring_now, 31));
+        QVERIFY(!ring.schedule_deletion(1, keyring_now, 6));
+        QVERIFY(!ring.schedule_deletion(1, keyring_now, 31));
         QVERIFY(!ring.schedule_deletion(3, keyring_now, 7));
-        QVERIFY(ring.schedule_deletion(1, keyring_now, 7) && ring.schedule_deletion(2, keyring_now, 7));
+        QVERIFY(ring.schedule_deletion(1, keyring_now, 7));
+        QVERIFY(ring.schedule_deletion(2, keyring_now, 7));
         QVERIFY(!ring.key(1));
         QVERIFY(ring.enable(2)); // Cancels the deletion.
         QCOMPARE(ring.delete_due(keyring_now + 7 * keyring_day - 1), 0U);
@@ -129,7 +135,8 @@ private slots:
         for (std::uint64_t size = 0; size < 3 * SealedBlocks::page; ++size) {
             const std::uint64_t stored = SealedBlocks::stored_size(size);
             QCOMPARE(SealedBlocks::plaintext_size(stored), size);
-            QVERIFY(stored >= size && stored <= size + 3 * SealedBlocks::page);
+            QCOMPARE_GE(stored, size);
+            QCOMPARE_LE(stored, size + 3 * SealedBlocks::page);
         }
     }
 };

@@ -57,7 +57,8 @@ private slots:
         QCOMPARE(listener.turn(authenticate), Turn::step);
         QVERIFY(!listener.authenticator.login());
         const auto done = listener.send_plain("alice", "secret");
-        QVERIFY(done.done && !done.refusal);
+        QVERIFY(done.done);
+        QVERIFY(!done.refusal);
         QCOMPARE(done.session_ms, 0);
         QCOMPARE(listener.authenticator.login()->principal.text(), std::string("User:alice"));
         QCOMPARE(listener.turn(produce), Turn::serve);
@@ -67,7 +68,8 @@ private slots:
         SaslSessionFixture listener;
         listener.begin("SCRAM-SHA-256");
         const auto refused = listener.send_plain("alice", "guess");
-        QVERIFY(refused.refusal && !refused.done);
+        QVERIFY(refused.refusal);
+        QVERIFY(!refused.done);
         QCOMPARE(refused.refusal->client_message,
                  std::string("Authentication failed during authentication due to invalid "
                              "credentials with SASL mechanism SCRAM-SHA-256"));

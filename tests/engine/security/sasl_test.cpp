@@ -75,13 +75,15 @@ private slots:
         Rfc7677Fixture example(ScramMechanism::sha256);
         const auto challenge = example.send(first_message);
         QCOMPARE(text_of_message(challenge.reply), "r=" + both_nonces + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096");
-        QVERIFY(!challenge.login && !challenge.refusal);
+        QVERIFY(!challenge.login);
+        QVERIFY(!challenge.refusal);
         const auto last =
             example.send("c=biws,r=" + both_nonces + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
         QCOMPARE(text_of_message(last.reply), std::string("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
         QVERIFY(last.login);
         QCOMPARE(last.login->principal.text(), std::string("User:user"));
-        QVERIFY(!last.login->until && !last.login->by_token);
+        QVERIFY(!last.login->until);
+        QVERIFY(!last.login->by_token);
     }
 
     /// The expected values were computed with Python's hashlib.
@@ -118,11 +120,13 @@ private slots:
         QCOMPARE(text_of_message(client->begin()), first_message);
         const std::string challenge = "r=" + both_nonces + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096";
         const auto proof = client->respond(base::as_bytes(challenge));
-        QVERIFY(proof && *proof);
+        QVERIFY(proof);
+        QVERIFY(*proof);
         QCOMPARE(text_of_message(**proof),
                  "c=biws,r=" + both_nonces + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
         const auto end = client->respond(base::as_bytes("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
-        QVERIFY(end && !*end);
+        QVERIFY(end);
+        QVERIFY(!*end);
     }
 
     void every_mechanism_accepts_only_the_right_password() {
@@ -148,13 +152,13 @@ private slots:
             const auto server = sasl_server("SCRAM-SHA-256", example.accounts, example.rules, "x");
             return text_of_message(server->respond(base::as_bytes("n,,n=" + name + ",r=y"), now_ms).reply);
         };
-        QVERIFY(challenge_for("eve").starts_with("r=yx,s="));
+        VERIFY_STARTS_WITH(challenge_for("eve"), "r=yx,s=");
         QCOMPARE(challenge_for("eve"), challenge_for("eve")); // Stable, like a stored salt.
-        QVERIFY(challenge_for("eve") != challenge_for("mallory"));
+        QCOMPARE_NE(challenge_for("eve"), challenge_for("mallory"));
         const auto refused = log_in(example.accounts, with("SCRAM-SHA-256", "eve", ""));
         QVERIFY(refused.refusal);
         QCOMPARE(refused.refusal->problem, LoginProblem::unknown_user);
-        QVERIFY(refused.refusal->client_message.empty());
+        VERIFY_EMPTY(refused.refusal->client_message);
     }
 
     void a_delegation_token_logs_in_as_its_owner_until_it_expires() {
@@ -165,7 +169,8 @@ private slots:
         QVERIFY(log_in(accounts, token).refusal); // A token id is not a user name.
         token.delegation_token = true;
         const auto accepted = log_in(accounts, token);
-        QVERIFY(accepted.login && accepted.login->by_token);
+        QVERIFY(accepted.login);
+        QVERIFY(accepted.login->by_token);
         QCOMPARE(accepted.login->principal.name, std::string("alice"));
         QCOMPARE(accepted.login->until.value_or(0), now_ms + 1000);
         token.user = "old";
@@ -241,8 +246,8 @@ private slots:
         test_support::Accounts accounts;
         const auto refused = log_in(accounts, with("PLAIN", "a\nb\xff" + std::string(10'000, 'x'), "p"));
         QVERIFY(refused.refusal);
-        QVERIFY(refused.refusal->user.size() < 200);
-        QVERIFY(refused.refusal->user.find('\n') == std::string::npos);
+        QCOMPARE_LT(refused.refusal->user.size(), 200);
+        VERIFY_NOT_CONTAINS(refused.refusal->user, '\n');
     }
 };
 

@@ -104,7 +104,7 @@ private Q_SLOTS:
             return parse(record("Order", field("item", "['null'," + record("Item", fields) + "]")));
         };
         const auto without = order(""), with = order(field("price", "['null','int']"));
-        QVERIFY(without->check_reads(*with, serde::Direction::backward).empty());
+        VERIFY_EMPTY(without->check_reads(*with, serde::Direction::backward));
         const auto added = with->check_reads(*without, serde::Direction::backward).at(0);
         QCOMPARE(added.rule + " " + added.path,
                  std::string("READER_FIELD_MISSING_DEFAULT_VALUE Order.item.price"));
@@ -190,7 +190,7 @@ private Q_SLOTS:
         verify_contains(parse_error(record("A", field("a", "'A','default':{}"))), "too deeply nested");
         verify_contains(parse_error(doubling(60, ",'default':{}")), "too large");
         const auto doubled = parse(doubling(60, ""));
-        QVERIFY(doubled->check_reads(*doubled, serde::Direction::backward).empty());
+        VERIFY_EMPTY(doubled->check_reads(*doubled, serde::Direction::backward));
         std::string chain, namesakes;
         for (int i = 0; i < 1500; ++i) {
             chain += record(fmt::format("T{}", i), field("a", fmt::format("'T{}'", i + 1))) + ",";

@@ -96,7 +96,7 @@ private slots:
         QCOMPARE(decoded.tried[1].format, Format::message_pack);
         const Decoded chosen = Decoder(Format::json).decode(base::as_bytes("{\"a\":"));
         QCOMPARE(chosen.format, Format::hex);
-        QVERIFY(chosen.tried.at(0).problem.why == Problem::Why::truncated);
+        QCOMPARE(chosen.tried.at(0).problem.why, Problem::Why::truncated);
     }
     void schema_registry_framing_is_recognised_without_a_schema() {
         const Decoded json = Decoder().decode(base::as_bytes(bytes("0000000007") + "{\"a\":1}"));
@@ -106,7 +106,7 @@ private slots:
                                                                                     "foo"));
         QCOMPARE(other.format, Format::hex);
         QCOMPARE(std::get<std::int32_t>(other.frame.value().id), 263);
-        QVERIFY(other.tried.at(0).problem.why == Problem::Why::no_schema);
+        QCOMPARE(other.tried.at(0).problem.why, Problem::Why::no_schema);
     }
     void avro_is_read_with_its_schema() {
         const QTemporaryDir folder;
@@ -119,29 +119,28 @@ private slots:
         const Decoded framed = decoder(spec).decode(base::as_bytes(bytes("0000000009") + order));
         QCOMPARE(framed.text, expected);
         QCOMPARE(std::get<std::int32_t>(framed.frame.value().id), 9);
-        QVERIFY(framed.tree().has_value());
+        QVERIFY(framed.tree());
         const Decoded broken = decoder(spec).decode(base::as_bytes(order.substr(0, 9)));
         QCOMPARE(broken.format, Format::hex);
-        QVERIFY(broken.tried.at(0).format == Format::avro);
+        QCOMPARE(broken.tried.at(0).format, Format::avro);
     }
     void an_invalid_schema_gets_a_descriptive_error() {
         const QTemporaryDir folder;
         const auto spec = [&](const char* format, const char* name, const std::string& text) {
             return format + samples::write(folder, name, text);
         };
-        QVERIFY(error_of("avro").find("needs a schema") != std::string::npos);
-        QVERIFY(error_of("json:file").find("takes no schema") != std::string::npos);
-        QVERIFY(error_of("yaml").find("Unknown format yaml") != std::string::npos);
-        QVERIFY(error_of("avro:/nowhere.avsc").find("/nowhere.avsc: it cannot be read") != std::string::npos);
-        QVERIFY(error_of(spec("avro:", "a.avsc", "{")).find("invalid JSON") != std::string::npos);
-        QVERIFY(error_of(spec("avro:", "b.avsc", "{\"type\":\"array\",\"items\":\"Order\"}"))
-                    .find("unknown type Order") != std::string::npos);
-        QVERIFY(error_of(spec("protobuf:", "a.proto", "message A {\n string x 1;\n}"))
-                    .find("a.proto: line 2, column 2: Expected") != std::string::npos);
-        QVERIFY(error_of(spec("protobuf:", "b.proto", "message A { optional Missing x = 1; }"))
-                    .find("\"Missing\" is not defined") != std::string::npos);
-        QVERIFY(error_of(spec("protobuf:", "c.proto", "import \"shop/x.proto\";")).find("shop/x.proto") !=
-                std::string::npos);
+        VERIFY_CONTAINS(error_of("avro"), "needs a schema");
+        VERIFY_CONTAINS(error_of("json:file"), "takes no schema");
+        VERIFY_CONTAINS(error_of("yaml"), "Unknown format yaml");
+        VERIFY_CONTAINS(error_of("avro:/nowhere.avsc"), "/nowhere.avsc: it cannot be read");
+        VERIFY_CONTAINS(error_of(spec("avro:", "a.avsc", "{")), "invalid JSON");
+        VERIFY_CONTAINS(error_of(spec("avro:", "b.avsc", "{\"type\":\"array\",\"items\":\"Order\"}")),
+                        "unknown type Order");
+        VERIFY_CONTAINS(error_of(spec("protobuf:", "a.proto", "message A {\n string x 1;\n}")),
+                        "a.proto: line 2, column 2: Expected");
+        VERIFY_CONTAINS(error_of(spec("protobuf:", "b.proto", "message A { optional Missing x = 1; }")),
+                        "\"Missing\" is not defined");
+        VERIFY_CONTAINS(error_of(spec("protobuf:", "c.proto", "import \"shop/x.proto\";")), "shop/x.proto");
     }
     void decoding_stops_at_the_text_limit() {
         const std::string text(1 << 20, 'x');
@@ -150,7 +149,8 @@ private slots:
         QVERIFY(decoded.cut);
         const std::string list = bytes("dd000fffff") + std::string(0xfffff, '\x01');
         const Decoded items = Decoder(Format::message_pack).decode(base::as_bytes(list), 100);
-        QVERIFY(items.cut && items.text.size() < 110);
+        QVERIFY(items.cut);
+        QCOMPARE_LT(items.text.size(), 110);
         const std::string accents = "x\xc3\xa9\xc3\xa9";
         QCOMPARE(Decoder().decode(base::as_bytes(accents), 2).text, std::string("x"));
     }

@@ -35,7 +35,7 @@ class SchemaEdgeCasesTest : public QObject {
 private Q_SLOTS:
     void a_stored_json_schema_keeps_its_short_escapes() {
         const std::string text = "{\"title\":\"a\\n\\t\\\\u000a\\u0001\"}";
-        QVERIFY(serde::parse_schema({Type::json, text, {}}).value()->canonical_text(false) == text);
+        QCOMPARE(serde::parse_schema({Type::json, text, {}}).value()->canonical_text(false), text);
     }
 
     void a_bare_avro_record_wins_over_an_implausible_frame() {

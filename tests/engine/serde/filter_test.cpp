@@ -121,7 +121,7 @@ private slots:
     }
     void deeply_nested_parentheses_are_rejected() {
         const auto parsed = Filter::parse(std::string(100'000, '('));
-        QVERIFY(std::get<FilterProblem>(parsed).why == FilterProblem::Why::too_deep);
+        QCOMPARE(std::get<FilterProblem>(parsed).why, FilterProblem::Why::too_deep);
     }
     void search_text_is_distinguished_from_a_filter() {
         for (const char* text : {"$.a", "$[0] == 1", "!$.paid", "($.a == 1", "key == 'x'", "key~'x'",

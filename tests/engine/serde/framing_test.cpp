@@ -57,8 +57,9 @@ private slots:
                                              {Framing::glue, base::Uuid(), 0, true}}) {
             const auto written = write_frame(info, *schema, {payload, 2});
             const auto frame = serde::parse_frame(written.bytes, written.schema_header).value();
-            QVERIFY(frame.framing == info.framing && frame.id == info.id &&
-                    frame.compressed == info.compressed);
+            QCOMPARE(frame.framing, info.framing);
+            QCOMPARE(frame.id, info.id);
+            QCOMPARE(frame.compressed, info.compressed);
             QCOMPARE(decode_frame(frame, *schema).text, "{\"n\":5}");
         }
     }

@@ -46,10 +46,10 @@ private slots:
         const auto error = [](Type type, const Values& values) {
             return QString::fromStdString(serde::infer_schema(type, "a", values).error().message);
         };
-        QVERIFY(error(Type::avro, {}).contains("no records"));
-        QVERIFY(error(Type::json, {"1", "{"}).startsWith("record 2"));
-        QVERIFY(error(Type::protobuf, {"[]"}).contains("not a JSON object"));
-        QVERIFY(error(Type::avro, {std::string(99, '[') + std::string(99, ']')}).contains("levels"));
+        VERIFY_CONTAINS(error(Type::avro, {}), "no records");
+        VERIFY_STARTS_WITH(error(Type::json, {"1", "{"}), "record 2");
+        VERIFY_CONTAINS(error(Type::protobuf, {"[]"}), "not a JSON object");
+        VERIFY_CONTAINS(error(Type::avro, {std::string(99, '[') + std::string(99, ']')}), "levels");
     }
 };
 

@@ -162,10 +162,10 @@ private slots:
             return QString::fromStdString(
                 check_compatibility(serde::CompatibilityLevel::full, proposed, earlier, 3).at(0));
         };
-        QVERIFY(message(*with, *without).contains("version 3 at #/items/properties/note"));
-        QVERIFY(message(*with, *without).contains("The old schema is open"));
-        QVERIFY(message(*without, *with).contains("The new schema is open"));
-        QVERIFY(message(*without, *with).contains("Keep the property"));
+        VERIFY_CONTAINS(message(*with, *without), "version 3 at #/items/properties/note");
+        VERIFY_CONTAINS(message(*with, *without), "The old schema is open");
+        VERIFY_CONTAINS(message(*without, *with), "The new schema is open");
+        VERIFY_CONTAINS(message(*without, *with), "Keep the property");
     }
     void a_verdict_that_relied_on_a_failed_recursion_is_not_reused() {
         const auto definitions = [](const char* type) {

@@ -71,7 +71,7 @@ class JsonSchemaTest : public QObject {
     static void expect_error(const Result& result, const char* part) {
         QVERIFY2(!result, part);
         const std::string message = describe(result.error());
-        QVERIFY2(message.find(part) != std::string::npos, message.c_str());
+        VERIFY_CONTAINS(message, part);
     }
 
 private slots:
@@ -125,7 +125,8 @@ private slots:
         parse("false").value()->decode(in, out, 0);
         QCOMPARE(out.take(), std::string("[1,2]"));
         parse("true").value()->decode(damaged, out, 0);
-        QVERIFY(in.ok() && !damaged.ok());
+        QVERIFY(in.ok());
+        QVERIFY(!damaged.ok());
     }
     void a_pattern_with_lookahead_is_registered_but_never_assumed_to_match() {
         expect_error(parse("{'pattern':'^(?!a)'}").value()->encode("\"b\"", 0), "lookaround");

@@ -39,7 +39,7 @@ private slots:
         const auto tree = parsed("[\"a\\\"\\u00e9\\ud83d\\ude00\\n\",\"\\\\\"]");
         QCOMPARE(tree.value(tree.child(0, 0)), std::string("a\"é😀\n"));
         QCOMPARE(tree.value(tree.child(0, 1)), std::string("\\"));
-        QVERIFY(tree.pretty().find("\\ud83d") != std::string::npos);
+        VERIFY_CONTAINS(tree.pretty(), "\\ud83d");
     }
     void pretty_text_keeps_digits_and_order() {
         const auto tree = parsed("{\"z\":1.10,\"a\":[1e400,{}],\"e\":[]}");
@@ -63,7 +63,7 @@ private slots:
         const std::string deep = std::string(512, '[') + std::string(512, ']');
         QCOMPARE(parsed(deep).size(), 512u);
         const auto pretty = parsed(std::string(512, '[') + "1,2,3" + std::string(512, ']')).pretty();
-        QVERIFY(pretty.size() < 512 * 2 * 90);
+        QCOMPARE_LT(pretty.size(), 512 * 2 * 90);
     }
     void an_unpaired_surrogate_is_replaced() {
         const auto tree = parsed("[\"\\ud83d\",\"\\ude00x\",\"\\ud83d\\u0041\"]");

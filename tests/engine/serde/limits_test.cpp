@@ -67,38 +67,40 @@ private slots:
     void a_proto_file_that_imports_itself_is_rejected() {
         std::string schema;
         for (std::size_t i = 1; i < 150; ++i) schema += "import \"" + repeated_text("./", i) + "a.proto\";";
-        QVERIFY(schema_error("protobuf", "a.proto", schema + "message M {}").find("cyclic") !=
-                std::string::npos);
+        VERIFY_CONTAINS(schema_error("protobuf", "a.proto", schema + "message M {}"), "cyclic");
     }
     void endless_imports_are_rejected() {
         const auto import = [](const std::string& path) { return std::string("import \"x" + path + "\";"); };
         const auto schema = serde::ProtobufSchema::from_file("import \"x\"; message M {}", import);
-        QVERIFY(!schema && schema.error().message.find("too many imports") != std::string::npos);
+        QVERIFY(!schema);
+        VERIFY_CONTAINS(schema.error().message, "too many imports");
     }
     void long_names_and_too_many_declarations_are_rejected() {
         const std::string name(1 << 20, 'n');
         const std::string too_large = "too large";
         for (const std::string& schema : {"package " + name + ';' + repeated_text("message M {}", 50'000),
                                           "message M {" + repeated_text("M a=1;", 2'500'000) + '}'})
-            QVERIFY(schema_error("protobuf", "a.proto", schema).find(too_large) != std::string::npos);
+            VERIFY_CONTAINS(schema_error("protobuf", "a.proto", schema), too_large);
         // One file with one message of 4,194,304 empty fields.
         const std::string descriptors =
             "\x0a\x85\x80\x80\x04\x22\x80\x80\x80\x04" + repeated_text({"\x12\x00", 2}, 1 << 22);
-        QVERIFY(schema_error("protobuf", "a.desc", descriptors).find(too_large) != std::string::npos);
+        VERIFY_CONTAINS(schema_error("protobuf", "a.desc", descriptors), too_large);
         const std::string avro = avro_schema_in_namespace(name);
-        QVERIFY(schema_error("avro", "a.avsc", avro).find("namespace") != std::string::npos);
+        VERIFY_CONTAINS(schema_error("avro", "a.avsc", avro), "namespace");
     }
     void a_small_avro_payload_decodes_to_bounded_text() {
         const auto decoder = decoder_for("avro", "a.avsc", R"({"type":"array","items":"null"})");
         const auto decoded = decoded_within_limits(*decoder, "\xfe\xff\xff\xff\x0f");
-        QVERIFY(decoded.cut && decoded.text.size() < (2 << 20));
+        QVERIFY(decoded.cut);
+        QCOMPARE_LT(decoded.text.size(), 2 << 20);
     }
     void escapes_count_towards_the_limit_of_the_text() {
         // A MessagePack map whose only key is 64 MiB of control characters.
         const std::string record =
             std::string("\x81\xdb\x04\x00\x00\x00", 6) + std::string(64 << 20, '\1') + '\1';
         const auto decoded = serde::Decoder(serde::Format::message_pack).decode(base::as_bytes(record), 1000);
-        QVERIFY(decoded.cut && decoded.text.size() < 1100);
+        QVERIFY(decoded.cut);
+        QCOMPARE_LT(decoded.text.size(), 1100);
     }
     void json_with_millions_of_values_is_rejected() {
         const auto decoded = decoded_within_limits(serde::Decoder(serde::Format::json),
@@ -111,7 +113,7 @@ private slots:
             serde::RecordFile file(samples::write(folder_, "a.csv", text), serde::RecordFile::Kind::csv);
             std::string error;
             QCOMPARE(parser_violation([&] { error = file.next().error().detail; }), std::string());
-            QVERIFY2(error.find("the row") != std::string::npos, error.c_str());
+            VERIFY_CONTAINS(error, "the row");
         }
     }
 };

@@ -74,7 +74,7 @@ private slots:
         for_each_mutation(payloads, [&](const std::string& text) {
             for (const Decoder& decoder : decoders) {
                 const serde::Decoded decoded = decoder.decode(base::as_bytes(text), 10'000);
-                QVERIFY(decoded.text.size() < 11'000);
+                QCOMPARE_LT(decoded.text.size(), 11'000);
                 // Output that is flagged as JSON must parse as JSON.
                 if (decoded.json) QVERIFY2(decoded.tree(), decoded.text.c_str());
             }

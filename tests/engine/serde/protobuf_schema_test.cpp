@@ -78,9 +78,9 @@ private slots:
     void a_map_entry_that_precedes_a_nested_message_keeps_its_spelling() {
         for (const std::string& syntax : {proto3, std::string(), std::string("edition = '2023';")}) {
             const Parsed shorthand = parse(syntax + "message M { map<string, bool> t = 1; message N {} }");
-            QVERIFY(shorthand->canonical_text(false).find("TEntry") == std::string::npos);
+            VERIFY_NOT_CONTAINS(shorthand->canonical_text(false), "TEntry");
             const std::string text = parse(shorthand->serialized())->canonical_text(false);
-            QVERIFY(text.find("message TEntry") < text.find("message N"));
+            QCOMPARE_LT(text.find("message TEntry"), text.find("message N"));
             QCOMPARE(parse(text)->canonical_text(false), text);
             QCOMPARE(parse(text)->path_of(1), (std::vector{0, 1}));
             QCOMPARE(parse(text)->canonical_text(true), shorthand->canonical_text(true));
@@ -90,22 +90,22 @@ private slots:
         const std::string text =
             parse("option java_package = 'a'; option (z) = 2; option (z) = 1; option go_package = 'b';")
                 ->canonical_text(true);
-        QVERIFY(text.find("go_package") < text.find("java_package"));
-        QVERIFY(text.find("(z) = 2") < text.find("(z) = 1"));
+        QCOMPARE_LT(text.find("go_package"), text.find("java_package"));
+        QCOMPARE_LT(text.find("(z) = 2"), text.find("(z) = 1"));
     }
     void errors_have_a_line_and_a_column() {
         QCOMPARE(error_of("message M {\n\toptional Nope a = 1; }"),
                  QStringLiteral("line 2, column 11: \"Nope\" is not defined"));
-        QVERIFY(
-            error_of("edition = '2024';\nexport message M { int32 a 1; }").startsWith(u"line 2, column 28"));
-        QVERIFY(
-            error_of(proto3 + "message M {\n map<string, Nope> a = 1; }").startsWith(u"line 2, column 2"));
-        QVERIFY(error_of(proto3 + "\nenum E { A = 1; }").startsWith(u"line 2, column 6"));
-        QVERIFY(error_of("\nimport 'a';").startsWith(u"line 2, column 1: the import \"a\" was not found"));
-        QVERIFY(error_of("import 'a';", {{"a", "\n\nmessage {"}}).contains(u"in a: line 3, column 9"));
-        QVERIFY(error_of("import 'a';", {{"a", "import 'b';"}, {"b", "import 'a';"}}).contains(u"cyclic"));
-        QVERIFY(
-            error_of("edition = '2023'; option features.field_presence = NO;").contains(u"invalid option"));
+        VERIFY_STARTS_WITH(error_of("edition = '2024';\nexport message M { int32 a 1; }"),
+                           u"line 2, column 28");
+        VERIFY_STARTS_WITH(error_of(proto3 + "message M {\n map<string, Nope> a = 1; }"),
+                           u"line 2, column 2");
+        VERIFY_STARTS_WITH(error_of(proto3 + "\nenum E { A = 1; }"), u"line 2, column 6");
+        VERIFY_STARTS_WITH(error_of("\nimport 'a';"), u"line 2, column 1: the import \"a\" was not found");
+        VERIFY_CONTAINS(error_of("import 'a';", {{"a", "\n\nmessage {"}}), u"in a: line 3, column 9");
+        VERIFY_CONTAINS(error_of("import 'a';", {{"a", "import 'b';"}, {"b", "import 'a';"}}), u"cyclic");
+        VERIFY_CONTAINS(error_of("edition = '2023'; option features.field_presence = NO;"),
+                        u"invalid option");
     }
     void hostile_schemas_are_rejected_within_limits() {
         using test_support::repeated_text;
@@ -128,7 +128,8 @@ private slots:
             QCOMPARE(schema->path_of(1), (std::vector{0, 1}));
             QCOMPARE(schema->message_at_path(std::vector{0, 1}), 1U); // Python counts the map entry.
             QCOMPARE(schema->message_at_path(std::vector{0, 0}), 1U); // Java may not.
-            QVERIFY(!schema->message_at_path(std::vector{2}) && !schema->message_at_path(std::vector{-1}));
+            QVERIFY(!schema->message_at_path(std::vector{2}));
+            QVERIFY(!schema->message_at_path(std::vector{-1}));
             QCOMPARE(schema->glue_index_of(1), 3U);
             QCOMPARE(schema->message_at_glue_index(0), 2U);
         }
@@ -191,7 +192,8 @@ private slots:
         base::Rng rng(1);
         const Parsed schema = parse(proto3 + "message M { string email = 1; repeated M more = 2; }");
         const std::string sample = schema->sample(rng, 0).value();
-        QVERIFY(sample.find('@') != std::string::npos && schema->encode(sample, 0));
+        VERIFY_CONTAINS(sample, '@');
+        QVERIFY(schema->encode(sample, 0));
         QVERIFY(!parse("message M { required M a = 1; required M b = 2; }")->sample(rng, 0));
     }
     void a_scalar_type_may_change_only_within_its_group() {

@@ -86,17 +86,17 @@ private slots:
                       "040000"
                       "0a0178"),
                  std::string("{\"sku\":\"x\",\"count\":0}")); // [0, 0]
-        QVERIFY(QByteArray::fromStdString(read("0000000005"
-                                               "00"
-                                               "0a0178"))
-                    .startsWith("{\"id\":\"x\""));
+        VERIFY_STARTS_WITH(QByteArray::fromStdString(read("0000000005"
+                                                          "00"
+                                                          "0a0178")),
+                           "{\"id\":\"x\"");
     }
     void a_message_may_be_chosen_by_name() {
         const QTemporaryDir folder;
         const std::string file = spec(folder);
         QCOMPARE(Decoder::from_spec(file + "#Refund")->decode(base::as_bytes(bytes("0a0178"))).text,
                  std::string("{\"order\":\"x\"}"));
-        QVERIFY(Decoder::from_spec(file + "#shop.Order.Item").has_value());
+        QVERIFY(Decoder::from_spec(file + "#shop.Order.Item"));
         QVERIFY(Decoder::from_spec(file + "#Missing").has_error());
     }
     void a_compiled_descriptor_set_decodes_like_the_proto_text() {
@@ -117,7 +117,7 @@ private slots:
                                               field(5, state) + field(12, std::string("proto3")));
         const QTemporaryDir folder;
         const auto decoder = Decoder::from_spec("protobuf:" + samples::write(folder, "order.desc", file));
-        QVERIFY2(decoder, decoder ? "" : decoder.error().detail.c_str());
+        QVERIFY(decoder);
         QCOMPARE(decoder
                      ->decode(base::as_bytes(bytes("0a0178"
                                                    "1801"

@@ -65,8 +65,8 @@ private slots:
                  std::string("line 2: it has 1 fields, but the header has 2"));
     }
     void a_value_column_is_an_ordinary_field_if_there_are_other_columns() {
-        QVERIFY(read("sensor,value\na,21\n", RecordFile::Kind::csv)
-                    .ends_with("{\"sensor\":\"a\",\"value\":\"21\"};"));
+        VERIFY_ENDS_WITH(read("sensor,value\na,21\n", RecordFile::Kind::csv),
+                         "{\"sensor\":\"a\",\"value\":\"21\"};");
     }
     void exported_records_can_be_imported() {
         const auto record = serde::parse_json_record(
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(csv("[1],decoded,b2xk"), "null=old;");
         QCOMPARE(csv("[2],decoded,b2xk"), "null=[2];");
         QCOMPARE(csv("[2],decoded,"), "null=[2];");
-        QVERIFY(csv("new,null,").starts_with("line 2: "));
+        VERIFY_STARTS_WITH(csv("new,null,"), "line 2: ");
     }
     void an_invalid_record_is_rejected() {
         for (const char* line :

@@ -47,7 +47,7 @@ struct ShareCoordinatorFixture {
         for (const records::KeyValue& record : log) {
             std::optional<base::Bytes> value;
             if (record.value) value = base::Bytes(*record.value);
-            QVERIFY(core->replay(base::Bytes(record.key), value).has_value());
+            QVERIFY(core->replay(base::Bytes(record.key), value));
         }
         core->loaded(now);
     }
@@ -175,7 +175,7 @@ private slots:
         world.core->remove(world.now, 78, world.key); // Queued behind the first.
         (void)world.core->take_ready();               // The append never completes.
         world.now.instant += seconds(5);
-        QVERIFY(world.core->next_deadline() <= world.now.instant);
+        QCOMPARE_LE(world.core->next_deadline(), world.now.instant);
         world.core->tick(world.now);
         const auto ready = world.core->take_ready();
         QCOMPARE(ready.responses.size(), std::size_t{2});
@@ -188,7 +188,7 @@ private slots:
         QCOMPARE(world.initialize(1), ErrorCode::none);
         for (int i = 1; i <= 1100; ++i)
             QCOMPARE(world.write(0, i, {range(i, i, available, 1)}), ErrorCode::none);
-        QVERIFY(world.log.size() > 1000);
+        QCOMPARE_GT(world.log.size(), 1000);
         world.now.instant += std::chrono::minutes(5);
         world.core->tick(world.now);
         world.settle();
@@ -236,7 +236,7 @@ private slots:
 
     void a_share_key_round_trips_through_text() {
         const ShareKey key{"workers", topic_id(), 12};
-        QVERIFY(ShareKey::parse(key.text()) == key);
+        QCOMPARE(ShareKey::parse(key.text()), key);
         for (const char* wrong : {"", "workers", "a:b:1", ":AAAAAAAAAAAAAAAAAAAACQ:1",
                                   "workers:AAAAAAAAAAAAAAAAAAAACQ:", "workers:AAAAAAAAAAAAAAAAAAAACQ:1:2"})
             QVERIFY2(!ShareKey::parse(wrong), wrong);

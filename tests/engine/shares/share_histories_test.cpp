@@ -241,7 +241,7 @@ private slots:
             settled += history.settled();
             moves += history.moves();
         }
-        QVERIFY(settled > 0);
+        QCOMPARE_GT(settled, 0);
         QVERIFY(chosen || moves > 400);
     }
 };

@@ -66,15 +66,15 @@ private slots:
         QVERIFY(!world.shared.can_acquire());
         QCOMPARE(text_of(world.fetch("b")), "");
         // The second batch is acknowledged, but the first keeps the start offset from advancing.
-        QVERIFY(world.acknowledge("a", 2, 3, accept).write != 0);
+        QCOMPARE_NE(world.acknowledge("a", 2, 3, accept).write, 0);
         world.store();
         QVERIFY(!world.shared.can_acquire());
         // Released records can be acquired even at the limit.
-        QVERIFY(world.acknowledge("a", 0, 1, release).write != 0);
+        QCOMPARE_NE(world.acknowledge("a", 0, 1, release).write, 0);
         world.store();
         QVERIFY(world.shared.can_acquire());
         QCOMPARE(text_of(world.fetch("b")), "0-1 (2)");
-        QVERIFY(world.acknowledge("b", 0, 1, accept).write != 0);
+        QCOMPARE_NE(world.acknowledge("b", 0, 1, accept).write, 0);
         world.store();
         QCOMPARE(text_of(world.fetch("b")), "4-5");
     }
@@ -85,7 +85,7 @@ private slots:
         world.produce({3, 1}, false);
         world.produce({2});
         QCOMPARE(text_of(world.fetch("a")), "0-1, 6-7");
-        QVERIFY(world.acknowledge("a", 0, 1, accept).write != 0);
+        QCOMPARE_NE(world.acknowledge("a", 0, 1, accept).write, 0);
         world.store();
         QCOMPARE(world.shared.start(), base::Offset(6));
     }
@@ -112,7 +112,7 @@ private slots:
         QVERIFY(write);
         QCOMPARE(write->id, outcome.write);
         QCOMPARE(write->start, base::Offset(1));
-        QVERIFY(write->batches.empty());     // The new start offset is enough.
+        VERIFY_EMPTY(write->batches);        // The new start offset is enough.
         QVERIFY(!world.shared.take_write()); // One write at a time.
         QCOMPARE(world.shared.start(), base::Offset(0));
         world.shared.stored(ErrorCode::none, world.now);
@@ -215,7 +215,7 @@ private slots:
                      (std::vector<shares::Acquired>{{base::Offset(0), base::Offset(0), delivery}}));
             world.shared.release("a");
         }
-        QVERIFY(world.fetch("a").empty());
+        VERIFY_EMPTY(world.fetch("a"));
         QCOMPARE(world.shared.start().value, 1);
     }
 

@@ -70,10 +70,11 @@ private slots:
     void semicolons_in_quotes_and_comments_do_not_split() {
         const auto parts = api::split_sql(";-- a;\nSELECT 'é'';', `;` /*;*/; SHOW\n x -- end");
         QCOMPARE(parts.size(), 2U);
-        QVERIFY(parts[0].terminated && !parts[1].terminated);
+        QVERIFY(parts[0].terminated);
+        QVERIFY(!parts[1].terminated);
         QCOMPARE(parts[1].text, "SHOW\n x");
-        QVERIFY(parts[1].position_of({"", 1, 3}) == (api::SqlPosition{2, 29}));
-        QVERIFY(parts[1].position_of({"", 2, 2}) == (api::SqlPosition{3, 2}));
+        QCOMPARE(parts[1].position_of({"", 1, 3}), (api::SqlPosition{2, 29}));
+        QCOMPARE(parts[1].position_of({"", 2, 2}), (api::SqlPosition{3, 2}));
         QCOMPARE(api::split_sql("A; /* B;").size(), 2U);
     }
 
@@ -102,7 +103,7 @@ private slots:
         QVERIFY(declarations_of("CREATE STREAM bán; CREATE STREAM bàn;"));
         sql::ServerState state;
         state.catalog.sources = {{.name = "CAFÉ", .statement = "CREATE STREAM café;"}};
-        QVERIFY(!planned(state, "CREATE STREAM c AS SELECT * FROM café;", true).contains("DROP"));
+        VERIFY_NOT_CONTAINS(planned(state, "CREATE STREAM c AS SELECT * FROM café;", true), "DROP");
     }
 
     void completion_follows_the_clause_and_the_alias() {
@@ -137,9 +138,9 @@ private slots:
             for (int i = 0; i < 6; ++i) text += pieces[random() % std::size(pieces)];
             for (const api::SqlStatement& part : api::split_sql(text)) {
                 QCOMPARE(api::sql_offset_at(text, part.start), part.offset);
-                QVERIFY(api::split_sql(part.text).size() <= 1);
+                QCOMPARE_LE(api::split_sql(part.text).size(), 1);
             }
-            QVERIFY(api::complete_sql(text, 3, {}).offset <= 3);
+            QCOMPARE_LE(api::complete_sql(text, 3, {}).offset, 3);
             const auto declared = declarations_of(text);
             QVERIFY(declared || declared.error().detail.starts_with("a.sql:"));
         }
@@ -149,7 +150,7 @@ private slots:
         QCOMPARE(planned(shop_state(), shop_script, true), "");
         std::string dump;
         for (const auto& script : sql::scripts_of(shop_state())) dump += script.text;
-        QVERIFY(dump.starts_with("CREATE STREAM web"));
+        VERIFY_STARTS_WITH(dump, "CREATE STREAM web");
         QCOMPARE(planned(shop_state(), dump, true), "");
         QCOMPARE(planned({}, dump).count('+'), 3);
     }
@@ -160,9 +161,9 @@ private slots:
         source.name = "A";
         source.statement = "CREATE STREAM a WITH (kafka_topic='a', key_schema_id=3, VALUE_SCHEMA_ID=7);";
         const std::string dump = sql::scripts_of(state).at(0).text;
-        QVERIFY(planned({}, dump).startsWith("!a.sql:1:1: KEY_SCHEMA_ID = 3, VALUE_SCHEMA_ID = 7 "));
+        VERIFY_STARTS_WITH(planned({}, dump), "!a.sql:1:1: KEY_SCHEMA_ID = 3, VALUE_SCHEMA_ID = 7 ");
         QCOMPARE(planned(state, dump), "");
-        QVERIFY(planned({}, source.statement).startsWith('+'));
+        VERIFY_STARTS_WITH(planned({}, source.statement), '+');
     }
 
     void a_changed_statement_is_reported_and_never_runs_beside_the_old_one() {
@@ -170,8 +171,8 @@ private slots:
         const std::string replace = "CREATE OR REPLACE STREAM big AS SELECT 2 FROM web;";
         const std::string insert = "INSERT INTO big SELECT 2 FROM web;";
         const QByteArray steps = planned(state, replace + '\n' + insert);
-        QVERIFY(steps.startsWith('~' + replace + "!a.sql:2:1: ") &&
-                steps.endsWith("TERMINATE INSERTQUERY_2;"));
+        VERIFY_STARTS_WITH(steps, '~' + replace + "!a.sql:2:1: ");
+        VERIFY_ENDS_WITH(steps, "TERMINATE INSERTQUERY_2;");
         QCOMPARE(planned(state, insert + shop_script).toStdString(), '+' + insert);
         state.catalog.rewrites_statements = true;
         QCOMPARE(planned(state, replace + insert), "");
@@ -183,13 +184,13 @@ private slots:
         const std::string one = "INSERT INTO web VALUES (1);", two = "INSERT INTO web VALUES (2);";
         state.log.record_counts["web"] = 9;
         const auto skip = sql::plan_scripts(state, declarations_of(shop_script + one).value(), false).at(0);
-        QVERIFY(skip.command.statement.empty() &&
-                skip.change.fields.at(1).after == "INSERT INTO WEB VALUES (1)");
+        VERIFY_EMPTY(skip.command.statement);
+        QCOMPARE(skip.change.fields.at(1).after, "INSERT INTO WEB VALUES (1)");
         api::ApplyLogEntry& entry = state.log.entries["web"][skip.log_entries.at(0).key] =
             skip.log_entries[0];
         QCOMPARE(planned(state, shop_script + two + one + one).toStdString(), '+' + two + '+' + one);
         entry.state = State::started;
-        QVERIFY(planned(state, shop_script + one).contains("Another apply"));
+        VERIFY_CONTAINS(planned(state, shop_script + one), "Another apply");
         entry.state = State::abandoned;
         QCOMPARE(planned(state, shop_script + one), "~");
         entry.records = 9;
@@ -199,11 +200,12 @@ private slots:
     void pruning_drops_readers_first_and_spares_inputs_and_topics() {
         QCOMPARE(planned(shop_state(), "", true),
                  "-TERMINATE INSERTQUERY_2;-DROP STREAM BIG;-DROP STREAM WEB;");
-        QVERIFY(!planned(shop_state(), "CREATE STREAM c AS SELECT * FROM big;", true).contains("DROP"));
+        VERIFY_NOT_CONTAINS(planned(shop_state(), "CREATE STREAM c AS SELECT * FROM big;", true), "DROP");
         using Topics = std::vector<api::TopicSpec>;
         const auto changes = api::plan_changes({Topics{{"BIG"}, {"old"}}},
                                                {.topics = Topics(), .retained_topics = {"BIG"}}, true);
-        QVERIFY(changes.size() == 1 && changes[0].name == "old");
+        QCOMPARE(changes.size(), 1);
+        QCOMPARE(changes[0].name, "old");
     }
 
     void a_document_cannot_start_a_connector() {
@@ -221,11 +223,11 @@ private slots:
         QCOMPARE(planned(state, "", true), "-DROP STREAM KSQL_PROCESSING_LOG;");
         state.catalog.sources[0].topic = "_confluent-ksql-default_ksql_processing_log";
         QCOMPARE(planned(state, "", true), "");
-        QVERIFY(sql::scripts_of(state).empty());
+        VERIFY_EMPTY(sql::scripts_of(state));
     }
 
     void a_document_cannot_drop_or_grow_without_limit() {
-        QVERIFY(declarations_of("\n DROP STREAM a DELETE TOPIC;").error().detail.starts_with("a.sql:2:2: "));
+        VERIFY_STARTS_WITH(declarations_of("\n DROP STREAM a DELETE TOPIC;").error().detail, "a.sql:2:2: ");
         QVERIFY(!declarations_of("CREATE STREAM a; CREATE TABLE A;"));
         std::string doubling = "DEFINE x = 'x';";
         for (int i = 0; i < 60; ++i) doubling += "DEFINE x = '${x}${x}';";

@@ -108,7 +108,7 @@ private slots:
         const api::ExecuteSql insert{"INSERT INTO s VALUES (1);"};
         QCOMPARE(session.execute(insert).message, "Row inserted");
         session.script([](const auto&, const http::Responder& respond) { respond(std::nullopt); });
-        QVERIFY(session.failure(insert).detail.ends_with("Check that before you repeat it."));
+        VERIFY_ENDS_WITH(session.failure(insert).detail, "Check that before you repeat it.");
         session.script(503, "{}");
         QCOMPARE(session.failure(insert).code, kafka::ErrorCode::network_exception);
         QCOMPARE(session.received().size(), 3U);
@@ -125,8 +125,9 @@ private slots:
             session.service.cancel_changes();
             session.service.connect({{session.server.url("")}});
         });
-        QVERIFY(read->get().is<api::SqlResultResponse>());
-        QVERIFY(write->get().is<api::Failed>() && overdue->get().is<api::Failed>());
+        VERIFY_HOLDS(read->get(), api::SqlResultResponse);
+        VERIFY_HOLDS(write->get(), api::Failed);
+        VERIFY_HOLDS(overdue->get(), api::Failed);
         QCOMPARE(session.received().size(), 1U);
     }
 
@@ -139,9 +140,11 @@ private slots:
             session.execute({"SELECT ${X} FORM -- c", properties, variables}).error.value();
         QCOMPARE(session.received().back(),
                  double_quoted("{'ksql':'SELECT long_name FORM;','streamsProperties':{'a':'b'}}"));
-        QVERIFY(error.column == 13 && error.message == "No." && error.corrected_statement == "Yes;");
-        QVERIFY(session.execute({"SET 'refused' = 'b';", properties}).properties == properties);
-        QVERIFY(session.execute({"UNSET 'a';", properties}).properties.empty());
+        QCOMPARE(error.column, 13);
+        QCOMPARE(error.message, "No.");
+        QCOMPARE(error.corrected_statement, "Yes;");
+        QCOMPARE(session.execute({"SET 'refused' = 'b';", properties}).properties, properties);
+        VERIFY_EMPTY(session.execute({"UNSET 'a';", properties}).properties);
     }
 
     void the_catalog_of_a_ksqldb_server_is_completed() {
@@ -153,7 +156,7 @@ private slots:
             "[{'name':'A','type':'KEY','schema':{'type':'ARRAY','memberSchema':{'type':'STRING'}}}]}]},{}," +
                 queries);
         const auto catalog = session.send(api::DescribeSqlCatalog{})->get().get<api::SqlCatalogResponse>();
-        QVERIFY(catalog.sources.at(0).columns.at(0) == (api::SqlColumn{"A", "ARRAY<STRING>", true}));
+        QCOMPARE(catalog.sources.at(0).columns.at(0), (api::SqlColumn{"A", "ARRAY<STRING>", true}));
         QCOMPARE(catalog.queries.at(0).group, "_confluent-ksql-x_query_Q");
         QCOMPARE(catalog.queries.at(0).source_topics.at(0), "t");
         QCOMPARE(session.failure(api::DiagnoseSqlQuery{"Q"}).code, kafka::ErrorCode::unsupported_version);
@@ -169,7 +172,8 @@ private slots:
         session.script(200,
                        "[{'@type':'connector_info','info':{'name':'C','config':{'password':'hunter2'}}}]");
         const auto created = session.execute(create);
-        QVERIFY(created.message == "Created connector C" && created.rows.empty());
+        QCOMPARE(created.message, "Created connector C");
+        VERIFY_EMPTY(created.rows);
         session.script(400, "{'message':'hunter2 is too short'}");
         QCOMPARE(session.execute(create).error->message, "******** is too short");
         session.script(200,
@@ -205,12 +209,14 @@ private slots:
                  ",\n\n{'row':{'columns':['}\\'',123456789012345678901.10]}},"
                  "{'row':{'columns':['a',null],'tombstone':true}},{'errorMessage':{'message':'Failed.'}}]"))
             decoder.feed({&byte, 1});
-        QVERIFY(decoder.header().value().columns ==
-                (std::vector<api::SqlColumn>{{"ID", "STRING", true},
-                                             {"s", "STRUCT<`KEY` DECIMAL(30, 2), `B` INTEGER>"}}));
+        QCOMPARE(decoder.header().value().columns,
+                 (std::vector<api::SqlColumn>{{"ID", "STRING", true},
+                                              {"s", "STRUCT<`KEY` DECIMAL(30, 2), `B` INTEGER>"}}));
         const api::SqlRowsResponse first = decoder.take(1), last = decoder.take(1);
         QCOMPARE(first.rows.at(0).values.at(1), "123456789012345678901.10");
-        QVERIFY(!first.finished && last.finished && last.rows.at(0).tombstone);
+        QVERIFY(!first.finished);
+        QVERIFY(last.finished);
+        QVERIFY(last.rows.at(0).tombstone);
         QCOMPARE(last.error.value().message, "Failed.");
     }
 
@@ -223,7 +229,7 @@ private slots:
             for (int i = 0; i < 25; ++i) QCOMPARE(session.fetch(cursor, 1).rows.size(), 1U);
             session.script(200, "[]");
             for (int i = 0; i < 50; ++i) QVERIFY(!session.execute({"SHOW STREAMS;"}).error);
-            QVERIFY(session.fetch(cursor).rows.size() < 20);
+            QCOMPARE_LT(session.fetch(cursor).rows.size(), 20);
             QVERIFY(!stream.expired());
             abandons ? void(session.tick(60)) : void(session.send(api::CloseSqlCursor{cursor}));
             QTRY_VERIFY_WITH_TIMEOUT(stream.expired(), 30'000);
@@ -246,9 +252,8 @@ private slots:
             QVERIFY2(session.fetch(session.execute(select).cursor).error, rest);
         }
         session.script_endless(",{'row':'", std::string(1 << 20, 'x'));
-        QVERIFY(session.fetch(session.execute(select).cursor)
-                    .error.value()
-                    .message.starts_with("A row is larger"));
+        VERIFY_STARTS_WITH(session.fetch(session.execute(select).cursor).error.value().message,
+                           "A row is larger");
     }
 
     void a_disconnection_ends_a_query_that_the_server_never_answers() {

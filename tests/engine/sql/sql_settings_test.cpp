@@ -28,9 +28,9 @@ private slots:
                                        {"metric.reporters", "Evil"}})
                               ->config->properties;
         auto jaas = contexts::parse_jaas(properties["sasl.jaas.config"]);
-        QVERIFY(jaas->login_module.ends_with(".PlainLoginModule"));
+        VERIFY_ENDS_WITH(jaas->login_module, ".PlainLoginModule");
         QCOMPARE(jaas->options["password"], password);
-        QVERIFY(!properties.contains("metric.reporters"));
+        VERIFY_NOT_CONTAINS(properties, "metric.reporters");
         QCOMPARE(properties["bootstrap.servers"], "broker:9092");
         QCOMPARE(properties["ksql.service.id"], "riparium_corpann_");
     }
@@ -42,28 +42,28 @@ private slots:
                  {{"sasl.mechanism", "AWS_MSK_IAM"}, {"aws.profile", "dev"}, {"aws.role.arn", "role"}})
                  ->config;
         qunsetenv("AWS_ACCESS_KEY_ID");
-        QVERIFY(!config.environment.contains("AWS_ACCESS_KEY_ID"));
+        VERIFY_NOT_CONTAINS(config.environment, "AWS_ACCESS_KEY_ID");
         QCOMPARE(config.environment["AWS_PROFILE"], "dev");
-        QVERIFY(config.properties["sasl.jaas.config"].ends_with("\"false\" awsRoleArn=\"role\";"));
+        VERIFY_ENDS_WITH(config.properties["sasl.jaas.config"], "\"false\" awsRoleArn=\"role\";");
     }
 
     void a_named_server_has_its_urls_and_credentials() {
         const auto servers =
             *settings_of({{"ksql.url", "https://a/, https://b"}, {"ksql.basic.auth.user.info", "u:p"}})
                  ->ksqldb;
-        QVERIFY(servers.urls == (std::vector<std::string>{"https://a", "https://b"}));
+        QCOMPARE(servers.urls, (std::vector<std::string>{"https://a", "https://b"}));
         QCOMPARE(servers.prototype.headers.at(0).second, "Basic dTpw");
     }
 
     void unusable_settings_are_explained() {
         for (const char* count : {"x", "11", "-1", "99999999999"})
-            QVERIFY(error_of({{"sql.servers", count}}).contains(u"0 to 10"));
-        QVERIFY(error_of({{"sql.servers", "1"}, {"ksql.url", "http://a"}}).contains(u"both set"));
-        QVERIFY(error_of({{"sql.service.id", "../a"}}).contains(u"letters"));
+            VERIFY_CONTAINS(error_of({{"sql.servers", count}}), u"0 to 10");
+        VERIFY_CONTAINS(error_of({{"sql.servers", "1"}, {"ksql.url", "http://a"}}), u"both set");
+        VERIFY_CONTAINS(error_of({{"sql.service.id", "../a"}}), u"letters");
         api::ClientProperties oauth{{"sasl.mechanism", "OAUTHBEARER"}, {"sasl.oauthbearer.token", "t"}};
         QCOMPARE(error_of(oauth), QString());
         oauth["sql.servers"] = "1";
-        QVERIFY(error_of(oauth).contains(u"cannot connect with OAUTHBEARER"));
+        VERIFY_CONTAINS(error_of(oauth), u"cannot connect with OAUTHBEARER");
     }
 };
 

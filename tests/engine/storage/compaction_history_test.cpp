@@ -106,7 +106,7 @@ private slots:
                     QVERIFY(history.compact());
                     history.write(15);
                     const auto flushed = history.log->flush_job();
-                    QVERIFY(flushed.run().has_value());
+                    QVERIFY(flushed.run());
                     history.rig.disk.fail_operation(n, "dead", true);
                     const bool survived = history.compact();
                     history.log.reset();

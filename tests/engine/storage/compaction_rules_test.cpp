@@ -85,7 +85,9 @@ private slots:
                    batch_with({{"c", "v", 40}}), batch_of(1, "no key", 50)});
         QCOMPARE(rig.compacted(), "0:1 2:1 4:1 5:0 6:1");
         const auto all = headers(*rig.log);
-        QVERIFY(!all[0].log_append_time() && all[0].base_timestamp == 10 && all[1].log_append_time());
+        QVERIFY(!all[0].log_append_time());
+        QCOMPARE(all[0].base_timestamp, 10);
+        QVERIFY(all[1].log_append_time());
         QVERIFY(rig.disk.remove(rig.segment(0, ".index")));
         for (const auto& log : {std::move(rig.log), rig.open_clean()})
             QCOMPARE(log->max_timestamp(Offset(6))->value().timestamp, 40);
@@ -148,8 +150,9 @@ private slots:
         rig.write({batch_with({{"a", std::string(1U << 20U, 'v')}}), batch_with({{"b", "v"}})});
         const CleanedSegment cleaned = rig.clean(rig.plan().value());
         rig.disk.put(rig.segment(0, ".txnindex"), {});
-        QVERIFY(rig.log->swap_in(cleaned) && !rig.disk.exists(rig.segment(0, ".txnindex")) &&
-                rig.disk.sync_folder(rig.folder));
+        QVERIFY(rig.log->swap_in(cleaned));
+        QVERIFY(!rig.disk.exists(rig.segment(0, ".txnindex")));
+        QVERIFY(rig.disk.sync_folder(rig.folder));
         QCOMPARE(rig.layout(), "0:1 1:1 2:1");
         rig.log.reset();
         rig.disk.power_cut();
@@ -171,7 +174,8 @@ private slots:
                 QVERIFY(!compaction.step(1000));
                 QCOMPARE(compaction.stats().bytes_read, cleaned_to == 0 ? 70U : 140U);
                 compaction.discard();
-                QVERIFY(!rig.log->find_by_timestamp(2, Offset(1)) && !rig.log->max_timestamp(Offset(1)));
+                QVERIFY(!rig.log->find_by_timestamp(2, Offset(1)));
+                QVERIFY(!rig.log->max_timestamp(Offset(1)));
             }
         }
     }
@@ -186,10 +190,13 @@ private slots:
         LoggedLines warnings;
         rig.disk.fail_operation(7); // The sync of the output.
         QVERIFY(!Compaction(rig.disk, rig.plan().value(), 0, {}).step(1000));
-        QVERIFY(!file_names(rig.disk).contains("cleaned") && warnings.count == 0);
+        VERIFY_NOT_CONTAINS(file_names(rig.disk), "cleaned");
+        QCOMPARE(warnings.count, 0);
         const CleanedSegment cleaned = rig.clean(rig.plan().value());
         rig.disk.fail_operation(6); // The second rename.
-        QVERIFY(!rig.log->swap_in(cleaned) && rig.log->failure() && !rig.plan());
+        QVERIFY(!rig.log->swap_in(cleaned));
+        QVERIFY(rig.log->failure());
+        QVERIFY(!rig.plan());
     }
     void recovery_completes_only_a_swap_whose_log_file_was_renamed() {
         for (const bool committed : {false, true}) {
@@ -220,7 +227,9 @@ private slots:
         CompactionPlan plan = rig.plan().value();
         const auto upload = rig.log->tiering().upload_job(Offset(0)).value();
         rig.log->begin_compaction(plan);
-        QVERIFY(!rig.plan() && rig.log->swap_in(rig.clean(plan)) && !upload());
+        QVERIFY(!rig.plan());
+        QVERIFY(rig.log->swap_in(rig.clean(plan)));
+        QVERIFY(!upload());
         rig.log->set_config({.retention_bytes = 0});
         QCOMPARE(rig.log->apply_retention(Offset(3))->segments, 0U);
         rig.log->set_config({.compact = true, .remote_storage = true, .local_retention_bytes = 1});
@@ -252,14 +261,17 @@ private slots:
             QCOMPARE(rig.plan()->overdue, now > 1100);
         }
         const auto operations = rig.disk.operations();
-        QVERIFY(rig.plan() && rig.disk.operations() == operations);
+        QVERIFY(rig.plan());
+        QCOMPARE(rig.disk.operations(), operations);
     }
     void a_step_ends_after_its_bytes_and_markers_take_no_room_in_the_map() {
         KeyedLog rig;
         rig.write({batch_with({{"a", "v"}}, by_producer(7)), records::build_marker({true, 0}, 7, 0, 1)});
         Compaction compaction(rig.disk, rig.plan().value(), 0, {.map_bytes = 48});
-        QVERIFY(compaction.step(70) && compaction.stats().bytes_read == 70);
-        QVERIFY(compaction.step(1000) && compaction.cleaned_to() == Offset(2));
+        QVERIFY(compaction.step(70));
+        QCOMPARE(compaction.stats().bytes_read, 70);
+        QVERIFY(compaction.step(1000));
+        QCOMPARE(compaction.cleaned_to(), Offset(2));
     }
     void a_marker_is_not_replaced_by_a_record_with_the_same_key() {
         KeyedLog rig;

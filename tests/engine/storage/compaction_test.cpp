@@ -20,8 +20,8 @@ private slots:
         OffsetMap map(100'000, 7);
         int taken = 0;
         while (map.put(base::as_bytes(std::to_string(taken)), Offset(taken))) ++taken;
-        QVERIFY(taken > 3000); // 24 bytes per key, and a fifth stays free.
-        QVERIFY(map.bytes() <= 100'000);
+        QCOMPARE_GT(taken, 3000); // 24 bytes per key, and a fifth stays free.
+        QCOMPARE_LE(map.bytes(), 100'000);
         QVERIFY(map.put(base::as_bytes("5"), Offset(taken))); // An existing key needs no space.
         for (int i = 0; i < taken; ++i)
             QCOMPARE(map.find(base::as_bytes(std::to_string(i)))->value, i == 5 ? taken : i);
@@ -33,10 +33,10 @@ private slots:
         const auto before = contents(*log);
         const auto bytes = log->size();
         const auto stats = fixture_->compact(*log);
-        QVERIFY(stats.has_value());
+        QVERIFY(stats);
         const auto after = contents(*log);
         QCOMPARE(table(after), table(before));
-        QVERIFY(after.size() < 20);
+        QCOMPARE_LT(after.size(), 20);
         for (const auto& [offset, record] : after) QCOMPARE(record, before.at(offset));
         QCOMPARE(log->log_end_offset(), Offset(60));
         QCOMPARE(log->log_start_offset(), Offset(0));
@@ -59,23 +59,23 @@ private slots:
         auto log = fixture_->open({.cache = std::make_shared<storage::TailCache>()});
         for (int i = 0; i < 60; ++i) put(*log, {{"key", std::to_string(i)}});
         QCOMPARE(contents(*log).size(), 60U);
-        QVERIFY(fixture_->compact(*log).has_value());
-        QVERIFY(contents(*log).size() < 20);
+        QVERIFY(fixture_->compact(*log));
+        QCOMPARE_LT(contents(*log).size(), 20);
     }
 
     void a_fetch_from_any_offset_makes_progress_after_compaction() {
         auto log = log_with_records(60, 7);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         for (int from = 0; from < 60; ++from) {
             const auto got = log->read(Offset(from), 1, Offset(60), true);
-            QVERIFY(got.has_value());
+            QVERIFY(got);
             QVERIFY2(got->next_offset > Offset(from), "the fetch must advance");
         }
     }
 
     void a_compacted_log_recovers_even_after_its_cleanup_policy_changed() {
         auto log = log_with_records(60, 7);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         const auto all = contents(*log);
         fixture_->config.compact = false;
         for (const bool clean : {false, true}) {
@@ -83,20 +83,20 @@ private slots:
             log = clean ? fixture_->open_clean() : fixture_->open();
             QCOMPARE(contents(*log), all);
             QCOMPARE(log->log_end_offset(), Offset(60));
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
         }
     }
 
     void small_segments_are_merged() {
         auto log = log_with_records(200, 3);
         const auto before = log->segment_count();
-        QVERIFY(before > 10);
-        QVERIFY(fixture_->compact(*log).has_value());
-        QVERIFY(fixture_->compact(*log).has_value());
+        QCOMPARE_GT(before, 10);
+        QVERIFY(fixture_->compact(*log));
+        QVERIFY(fixture_->compact(*log));
         fixture_->config.segment_bytes = 100'000;
         log->set_config(fixture_->config);
         for (int i = 0; i < 3; ++i) roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         QCOMPARE(log->segment_count(), std::size_t{2});
     }
 
@@ -104,14 +104,14 @@ private slots:
         auto log = log_with_records(60, 1);
         const auto before = contents(*log);
         const auto plan = log->compaction_plan(Offset(20));
-        QVERIFY((*plan)->sources.back().end <= Offset(20));
+        QCOMPARE_LE((*plan)->sources.back().end, Offset(20));
         const auto all = log->compaction_plan(Offset(60));
         const Offset end = (*all)->sources.back().end;
-        QVERIFY(end < Offset(60));
-        QVERIFY(fixture_->compact(*log).has_value());
+        QCOMPARE_LT(end, Offset(60));
+        QVERIFY(fixture_->compact(*log));
         const auto after = contents(*log);
-        for (std::int64_t offset = end.value; offset < 60; ++offset) QVERIFY(after.contains(offset));
-        QVERIFY(!after.contains(0));
+        for (std::int64_t offset = end.value; offset < 60; ++offset) VERIFY_CONTAINS(after, offset);
+        VERIFY_NOT_CONTAINS(after, 0);
     }
 
     void tombstones_are_removed_after_delete_retention_ms() {
@@ -120,26 +120,27 @@ private slots:
         put(*log, {{"gone", "value"}, {"kept", "value"}});
         put(*log, {{"gone", std::nullopt}});
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         auto left = contents(*log);
-        QVERIFY(!left.contains(0));
-        QVERIFY(left.contains(2) && !left.at(2).value);
+        VERIFY_NOT_CONTAINS(left, 0);
+        VERIFY_CONTAINS(left, 2);
+        QVERIFY(!left.at(2).value);
         const auto all = headers(*log);
         const auto horizon = std::ranges::find_if(all, [](const auto& h) { return h.delete_horizon(); });
-        QVERIFY(horizon != all.end());
+        QCOMPARE_NE(horizon, all.end());
         QCOMPARE(horizon->base_timestamp, fixture_->clock.wall_ms() + day); // As Kafka 4 writes it.
         QCOMPARE(left.at(2).timestamp, Record().timestamp);                 // The delta is rebased.
 
         fixture_->clock.set_wall(fixture_->clock.wall_ms() + day - 1);
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
-        QVERIFY(contents(*log).contains(2));
+        QVERIFY(fixture_->compact(*log));
+        VERIFY_CONTAINS(contents(*log), 2);
         fixture_->clock.set_wall(fixture_->clock.wall_ms() + 1);
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         left = contents(*log);
-        QVERIFY(!left.contains(2));
-        QVERIFY(left.contains(1));
+        VERIFY_NOT_CONTAINS(left, 2);
+        VERIFY_CONTAINS(left, 1);
     }
 
     void records_younger_than_min_compaction_lag_are_not_compacted() {
@@ -147,16 +148,17 @@ private slots:
         auto log = log_with_records(60, 1); // The records are one second apart.
         fixture_->clock.set_wall(Record().timestamp + 30'000);
         const auto plan = log->compaction_plan(Offset(60));
-        QVERIFY((*plan)->sources.back().end <= Offset(30));
-        QVERIFY((*plan)->sources.back().end > Offset(15));
+        QCOMPARE_LE((*plan)->sources.back().end, Offset(30));
+        QCOMPARE_GT((*plan)->sources.back().end, Offset(15));
     }
 
     void a_log_is_compacted_when_it_is_dirty_enough_or_overdue() {
         auto log = log_with_records(200, 200);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         for (int i = 0; i < 30; ++i) put(*log, {{"k", std::string(20, 'x'), Record().timestamp + 5000}});
         auto plan = log->compaction_plan(log->log_end_offset());
-        QVERIFY((*plan)->dirty_ratio() > 0.05 && (*plan)->dirty_ratio() < 0.3);
+        QCOMPARE_GT((*plan)->dirty_ratio(), 0.05);
+        QCOMPARE_LT((*plan)->dirty_ratio(), 0.3);
         QVERIFY(!(*plan)->should_compact());
         fixture_->config.min_cleanable_dirty_ratio = 0.05;
         log->set_config(fixture_->config);
@@ -188,11 +190,11 @@ private slots:
         int rounds = 0;
         for (Offset cleaned(-1); log->cleaned_to() > cleaned; ++rounds) {
             cleaned = log->cleaned_to();
-            QVERIFY(fixture_->compact(*log, little).has_value());
+            QVERIFY(fixture_->compact(*log, little));
             QCOMPARE(table(contents(*log)), before);
         }
-        QVERIFY(rounds > 5);
-        QVERIFY(contents(*log).size() < 130);
+        QCOMPARE_GT(rounds, 5);
+        QCOMPARE_LT(contents(*log).size(), 130);
     }
 
     void batches_keep_their_codec() {
@@ -203,7 +205,7 @@ private slots:
             for (int i = 0; i < 40; ++i)
                 put(*log, {{"a", std::to_string(i)}, {"b" + std::to_string(i), "once"}}, {.codec = codec});
             const auto before = table(contents(*log));
-            QVERIFY(fixture_->compact(*log).has_value());
+            QVERIFY(fixture_->compact(*log));
             QCOMPARE(table(contents(*log)), before);
             for (const auto& header : headers(*log)) {
                 if (header.record_count > 0) QCOMPARE(header.codec(), codec);
@@ -217,14 +219,14 @@ private slots:
             put(*log, {{"a", std::to_string(i)}},
                 {.producer_id = 5, .producer_epoch = 2, .base_sequence = i});
         for (int i = 0; i < 30; ++i) put(*log, {{"a", std::string(30, 'x')}});
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         const auto kept = headers(*log);
         const auto last = std::ranges::find(kept, 5, &records::BatchHeader::producer_id);
-        QVERIFY(last != kept.end());
+        QCOMPARE_NE(last, kept.end());
         QCOMPARE(last->base_offset, 4);
         QCOMPARE(last->record_count, 0);
         for (const auto& name : fixture_->disk.files())
-            if (name.extension() == ".snapshot") QVERIFY(fixture_->disk.remove(name).has_value());
+            if (name.extension() == ".snapshot") QVERIFY(fixture_->disk.remove(name));
         log.reset();
         log = fixture_->open();
         const auto retried =
@@ -240,28 +242,27 @@ private slots:
             .transactional = true, .producer_id = 8, .producer_epoch = 0, .base_sequence = 0};
         put(*log, {{"a", "committed"}});
         put(*log, {{"a", "aborted"}}, first);
-        QVERIFY(
-            append(*log, records::build_marker({.committed = false}, 8, 0, Record().timestamp)).has_value());
+        QVERIFY(append(*log, records::build_marker({.committed = false}, 8, 0, Record().timestamp)));
         records::BatchOptions second = first;
         second.base_sequence = 1;
         put(*log, {{"b", "committed"}}, second);
-        QVERIFY(
-            append(*log, records::build_marker({.committed = true}, 8, 0, Record().timestamp)).has_value());
+        QVERIFY(append(*log, records::build_marker({.committed = true}, 8, 0, Record().timestamp)));
         roll_segment(*log);
         QCOMPARE(log->aborted().entries().size(), std::size_t{1});
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         auto seen = table(contents(*log));
         QCOMPARE(seen["a"], "committed");
         QCOMPARE(seen["b"], "committed");
-        QVERIFY(!contents(*log).contains(1));
-        QVERIFY(log->aborted().entries().empty()); // No aborted record remains.
-        QVERIFY(has_marker(*log, 2) && has_marker(*log, 4));
+        VERIFY_NOT_CONTAINS(contents(*log), 1);
+        VERIFY_EMPTY(log->aborted().entries()); // No aborted record remains.
+        QVERIFY(has_marker(*log, 2));
+        QVERIFY(has_marker(*log, 4));
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value()); // This pass finds the first transaction empty.
+        QVERIFY(fixture_->compact(*log)); // This pass finds the first transaction empty.
         QVERIFY(has_marker(*log, 2));
         fixture_->clock.set_wall(fixture_->clock.wall_ms() + day);
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         QVERIFY(!has_marker(*log, 2));
         QVERIFY(has_marker(*log, 4)); // Its transaction still has a record.
     }
@@ -273,13 +274,13 @@ private slots:
         Compaction compaction(fixture_->disk, std::move(**plan), 0, {});
         std::optional<CleanedSegment> cleaned;
         while (!cleaned) cleaned = *compaction.step(1000);
-        QVERIFY(log->truncate_to(Offset(5)).has_value());
+        QVERIFY(log->truncate_to(Offset(5)));
         QVERIFY(!log->swap_in(*cleaned).has_value());
         compaction.discard();
         log->end_compaction({});
         QCOMPARE(contents(*log).size(), std::size_t{5});
-        for (const auto& name : fixture_->disk.files()) QVERIFY(name.extension() != ".cleaned");
-        QVERIFY(log->cleaned_to() <= Offset(5));
+        for (const auto& name : fixture_->disk.files()) QCOMPARE_NE(name.extension(), ".cleaned");
+        QCOMPARE_LE(log->cleaned_to(), Offset(5));
     }
 
     void an_open_segment_stays_readable_after_it_is_replaced() {
@@ -287,21 +288,21 @@ private slots:
         const auto before = log->read(Offset(0), 400, Offset(60), true, true);
         auto file = fixture_->disk.open(fixture_->segment(0), OpenMode::read);
         std::vector<base::Byte> whole(300), again(300);
-        QVERIFY((*file)->pread(whole, 0).has_value());
-        QVERIFY(fixture_->compact(*log).has_value());
-        QVERIFY((*file)->pread(again, 0).has_value());
-        QVERIFY(whole == again);
+        QVERIFY((*file)->pread(whole, 0));
+        QVERIFY(fixture_->compact(*log));
+        QVERIFY((*file)->pread(again, 0));
+        QCOMPARE(whole, again);
     }
 
     void the_compact_and_delete_policy_also_applies_retention() {
         fixture_->config.delete_old = true;
         fixture_->config.retention_ms = 20'000;
         auto log = log_with_records(60, 7);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         fixture_->clock.set_wall(Record().timestamp + 50'000);
         const auto result = log->apply_retention(Offset(60));
-        QVERIFY(result->segments > 0);
-        QVERIFY(log->log_start_offset() > Offset(0));
+        QCOMPARE_GT(result->segments, 0);
+        QCOMPARE_GT(log->log_start_offset(), Offset(0));
         QCOMPARE(table(contents(*log)).size(), std::size_t{7});
     }
 
@@ -311,7 +312,7 @@ private slots:
         put(*log, {{"b", "1", 4000}});
         put(*log, {{"a", "2", 3000}});
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         QCOMPARE(headers(*log).front().record_count, 0);
         QCOMPARE(log->max_timestamp(Offset(3))->value().offset, Offset(1));
         QVERIFY(!log->find_by_timestamp(5000, Offset(3))->has_value());
@@ -320,10 +321,10 @@ private slots:
 
     void a_log_can_be_truncated_inside_an_offset_gap() {
         auto log = log_with_records(60, 1);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         const auto gap = headers(*log).front().base_offset - 1;
-        QVERIFY(gap > 2);
-        QVERIFY(log->truncate_to(Offset(gap)).has_value());
+        QCOMPARE_GT(gap, 2);
+        QVERIFY(log->truncate_to(Offset(gap)));
         QCOMPARE(log->log_end_offset(), Offset(gap));
         put(*log, {{"next", "value"}});
         QCOMPARE(contents(*log).begin()->first, gap);
@@ -331,9 +332,9 @@ private slots:
 
     void recovery_ends_a_compacted_log_where_a_closed_segment_lost_its_tail() {
         auto log = log_with_records(60, 7);
-        QVERIFY(fixture_->compact(*log).has_value());
+        QVERIFY(fixture_->compact(*log));
         roll_segment(*log);
-        QVERIFY(log->truncate_to(Offset(61)).has_value());
+        QVERIFY(log->truncate_to(Offset(61)));
         put(*log, {{"after the truncation", "value"}});
         log.reset();
         fixture_->disk.put(fixture_->segment(60), {});
@@ -344,8 +345,8 @@ private slots:
         auto log = fixture_->open();
         for (const char* key : {"a", "b", "b", "b"}) put(*log, {{key, "value"}});
         roll_segment(*log);
-        QVERIFY(fixture_->compact(*log).has_value());
-        QVERIFY(log->truncate_to(Offset(2)).has_value());
+        QVERIFY(fixture_->compact(*log));
+        QVERIFY(log->truncate_to(Offset(2)));
         roll_segment(*log);
         log.reset();
         for (int restarts = 0; restarts < 2; ++restarts)
@@ -360,7 +361,7 @@ private slots:
         log->release_files();
         const auto done = fixture_->compact(*log);
         QCOMPARE(done.error().code, kafka::ErrorCode::corrupt_message);
-        QVERIFY(fixture_->disk.content(fixture_->segment(0)) == bytes);
+        QCOMPARE(fixture_->disk.content(fixture_->segment(0)), bytes);
     }
 
 private:
@@ -373,7 +374,7 @@ private:
         return log;
     }
     static void put(Log& log, const std::vector<Record>& records, records::BatchOptions options = {}) {
-        QVERIFY(append(log, batch_with(records, options)).has_value());
+        QVERIFY(append(log, batch_with(records, options)));
     }
     /// Appends filler so that all existing records are in closed segments.
     void roll_segment(Log& log) {

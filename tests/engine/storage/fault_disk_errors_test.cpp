@@ -46,10 +46,11 @@ private slots:
     }
     void a_free_space_probe_writes_only_if_there_is_room() {
         LayeredDisk rig;
-        QVERIFY(probe_free_space(rig.outer, "/node", 10) && rig.disk.writes() == 1 &&
-                rig.disk.files().size() == 1);
+        QVERIFY(probe_free_space(rig.outer, "/node", 10));
+        QCOMPARE(rig.disk.writes(), 1);
+        QCOMPARE(rig.disk.files().size(), 1);
         rig.outer.set("/node", {.full = true});
-        QVERIFY(fails_with(probe_free_space(rig.outer, "/node", 1), "0 bytes left"));
+        VERIFY_FAILS_WITH(probe_free_space(rig.outer, "/node", 1), "0 bytes left");
         rig.disk.fail_operation(1);
         QVERIFY(!rig.outer.space("/node"));
     }
@@ -59,13 +60,15 @@ private slots:
                 LayeredDisk rig;
                 rig.outer.set(folder, fault);
                 const DiskFault due = folder == "/node" ? fault : DiskFault();
-                QVERIFY(rig.outer.fault("/node") == due);
+                QCOMPARE(rig.outer.fault("/node"), due);
                 const auto file = rig.open();
                 file->preallocate(0, 100);
                 QCOMPARE(rig.disk.reserved(rig.old) == 0, due.full);
                 QCOMPARE(rig.outer.space("/node")->free == 0, due.full);
-                QVERIFY(rig.write(*file, 2) && file->truncate(3) && rig.outer.make_folder("/node"));
-                QVERIFY(fails_with(rig.outer.open("/node/none", OpenMode::read), "no such file"));
+                QVERIFY(rig.write(*file, 2));
+                QVERIFY(file->truncate(3));
+                QVERIFY(rig.outer.make_folder("/node"));
+                VERIFY_FAILS_WITH(rig.outer.open("/node/none", OpenMode::read), "no such file");
                 for (const Result<>& grown :
                      {rig.write(*file, 3), file->truncate(9), rig.outer.make_folder("/node/a")})
                     QCOMPARE(!grown, due.full);
@@ -102,18 +105,21 @@ private slots:
     }
     void undoing_a_rename_never_overwrites_a_synced_file() {
         LayeredDisk rig;
-        QVERIFY(rig.disk.make_folder("/node/sub") && rig.outer.rename(rig.old, "/node/sub/moved"));
+        QVERIFY(rig.disk.make_folder("/node/sub"));
+        QVERIFY(rig.outer.rename(rig.old, "/node/sub/moved"));
         QVERIFY(replace_file(rig.outer, rig.old, base::as_bytes(std::string_view("new")), true));
-        QVERIFY(rig.outer.make_folder("/node/gone") && rig.disk.remove("/node/gone"));
+        QVERIFY(rig.outer.make_folder("/node/gone"));
+        QVERIFY(rig.disk.remove("/node/gone"));
         QCOMPARE(rig.after_power_loss(), "new");
     }
     void a_power_loss_affects_every_file_and_metering_counts_their_bytes() {
         LayeredDisk rig;
         MeteredDisk metered(rig.outer);
-        QVERIFY(write_new_file(metered, "/node/new", base::as_bytes(std::string_view("abc"))) &&
-                rig.write(*rig.open(), 4));
+        QVERIFY(write_new_file(metered, "/node/new", base::as_bytes(std::string_view("abc"))));
+        QVERIFY(rig.write(*rig.open(), 4));
         QCOMPARE(metered.uses().writes.bytes.load(), 3);
-        QVERIFY(rig.after_power_loss() == "1234" && !rig.disk.exists("/node/new"));
+        QCOMPARE(rig.after_power_loss(), "1234");
+        QVERIFY(!rig.disk.exists("/node/new"));
     }
 };
 

@@ -1,9 +1,9 @@
 #include "kafka/storage/disk/fault_disk.h"
 
 #include "base/assert.h"
-#include "platform/posix_disk.h"
 #include "kafka/storage/log_dir.h"
 #include "log_rig.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 #include "tiered_rig.h"
 
@@ -72,37 +72,36 @@ private slots:
         FaultDiskFixture rig;
         {
             const auto file = rig.open(rig.node / "log");
-            QVERIFY(rig.disk.sync_folder(rig.node).has_value());
-            QVERIFY(FaultDiskFixture::write(*file, "synced", 0).has_value());
-            QVERIFY(file->fdatasync().has_value());
-            QVERIFY(FaultDiskFixture::write(*file, " and lost", 6).has_value());
+            QVERIFY(rig.disk.sync_folder(rig.node));
+            QVERIFY(FaultDiskFixture::write(*file, "synced", 0));
+            QVERIFY(file->fdatasync());
+            QVERIFY(FaultDiskFixture::write(*file, " and lost", 6));
         }
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("synced"));
     }
 
     void syncing_a_folder_makes_its_entries_durable_but_not_those_of_subfolders() {
         FaultDiskFixture rig;
         for (const char* folder : {"orders-0", "orders-0.x", "orders-1"}) {
-            QVERIFY(rig.disk.make_folder(rig.node / folder).has_value());
+            QVERIFY(rig.disk.make_folder(rig.node / folder));
             const auto file = rig.open(rig.node / folder / "log");
-            QVERIFY(FaultDiskFixture::write(*file, "x", 0).has_value());
-            QVERIFY(file->fdatasync().has_value());
+            QVERIFY(FaultDiskFixture::write(*file, "x", 0));
+            QVERIFY(file->fdatasync());
         }
-        QVERIFY(rig.disk.sync_folder(rig.node).has_value());
-        QVERIFY(rig.disk.sync_folder(rig.node / "orders-1").has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.sync_folder(rig.node));
+        QVERIFY(rig.disk.sync_folder(rig.node / "orders-1"));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), (Names{"orders-0", "orders-0.x", "orders-1"}));
         QCOMPARE(rig.names(rig.node / "orders-0"), Names());
         QCOMPARE(rig.names(rig.node / "orders-1"), Names{"log"});
     }
     void a_sync_through_a_read_only_descriptor_is_effective() {
         FaultDiskFixture rig;
-        QVERIFY(
-            replace_file(rig.disk, rig.node / "partition.metadata", base::as_bytes("id"), false).has_value());
-        QVERIFY(rig.open(rig.node / "partition.metadata", OpenMode::read)->fdatasync().has_value());
-        QVERIFY(rig.disk.sync_folder(rig.node).has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(replace_file(rig.disk, rig.node / "partition.metadata", base::as_bytes("id"), false));
+        QVERIFY(rig.open(rig.node / "partition.metadata", OpenMode::read)->fdatasync());
+        QVERIFY(rig.disk.sync_folder(rig.node));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "partition.metadata"), std::string("id"));
     }
     void closing_and_reopening_a_file_does_not_make_it_durable() {
@@ -110,13 +109,13 @@ private slots:
         rig.put(rig.node / "log", "one");
         {
             const auto file = rig.open(rig.node / "log");
-            QVERIFY(FaultDiskFixture::write(*file, " two", 3).has_value());
+            QVERIFY(FaultDiskFixture::write(*file, " two", 3));
         }
         {
             const auto file = rig.open(rig.node / "log");
             QCOMPARE(file->size().value(), std::uint64_t{7});
         }
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("one"));
     }
 
@@ -125,9 +124,9 @@ private slots:
         std::ofstream(rig.node / "old") << "kept";
         {
             const auto file = rig.open(rig.node / "old", OpenMode::read_write);
-            QVERIFY(FaultDiskFixture::write(*file, " lost", 4).has_value());
+            QVERIFY(FaultDiskFixture::write(*file, " lost", 4));
         }
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "old"), std::string("kept"));
     }
 
@@ -135,31 +134,31 @@ private slots:
         FaultDiskFixture rig;
         rig.put(rig.node / "before", "x");
         (void)rig.open(rig.node / "made");
-        QVERIFY(rig.disk.make_folder(rig.node / "t-0" / "deeper").has_value());
+        QVERIFY(rig.disk.make_folder(rig.node / "t-0" / "deeper"));
         (void)rig.open(rig.node / "t-0" / "log");
-        QVERIFY(rig.disk.rename(rig.node / "before", rig.node / "after").has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.rename(rig.node / "before", rig.node / "after"));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), Names{"before"});
         QCOMPARE(text_of(rig.disk, rig.node / "before"), std::string("x"));
     }
 
     void entries_of_synced_folders_survive() {
         FaultDiskFixture rig;
-        QVERIFY(rig.disk.make_folder(rig.node / "t-0").has_value());
+        QVERIFY(rig.disk.make_folder(rig.node / "t-0"));
         rig.put(rig.node / "t-0" / "log", "x");
-        QVERIFY(rig.disk.sync_folder(rig.node).has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.sync_folder(rig.node));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "t-0" / "log"), std::string("x"));
     }
 
     void an_unsynced_folder_rename_is_undone_with_its_contents() {
         FaultDiskFixture rig;
-        QVERIFY(rig.disk.make_folder(rig.node / "t-0").has_value());
+        QVERIFY(rig.disk.make_folder(rig.node / "t-0"));
         rig.put(rig.node / "t-0" / "log", "x");
         rig.settle();
-        QVERIFY(rig.disk.rename(rig.node / "t-0", rig.node / "t-0.moved").has_value());
+        QVERIFY(rig.disk.rename(rig.node / "t-0", rig.node / "t-0.moved"));
         (void)rig.open(rig.node / "t-0.moved" / "new");
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), Names{"t-0"});
         QCOMPARE(rig.names(rig.node / "t-0"), Names{"log"});
     }
@@ -167,20 +166,20 @@ private slots:
     void renaming_and_recreating_a_file_is_undone() {
         FaultDiskFixture rig;
         rig.put(rig.node / "log", "old");
-        QVERIFY(rig.disk.rename(rig.node / "log", rig.node / "log.deleted").has_value());
+        QVERIFY(rig.disk.rename(rig.node / "log", rig.node / "log.deleted"));
         (void)rig.open(rig.node / "log");
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), Names{"log"});
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("old"));
     }
 
     void a_synced_replacement_survives_and_an_unsynced_one_is_empty() {
         FaultDiskFixture rig;
-        QVERIFY(replace_file(rig.disk, rig.node / "a", base::as_bytes("one"), true).has_value());
-        QVERIFY(replace_file(rig.disk, rig.node / "a", base::as_bytes("two"), true).has_value());
-        QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("one"), true).has_value());
-        QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("two"), false).has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(replace_file(rig.disk, rig.node / "a", base::as_bytes("one"), true));
+        QVERIFY(replace_file(rig.disk, rig.node / "a", base::as_bytes("two"), true));
+        QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("one"), true));
+        QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("two"), false));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "a"), std::string("two"));
         QCOMPARE(text_of(rig.disk, rig.node / "b"), std::string(""));
         QCOMPARE(rig.names(rig.node), (Names{"a", "b"}));
@@ -189,10 +188,10 @@ private slots:
     void a_power_loss_does_not_affect_other_folders() {
         FaultDiskFixture rig;
         const fs::path other = rig.root / "broker-10"; // Has "broker-1" as a prefix.
-        QVERIFY(rig.disk.make_folder(other).has_value());
+        QVERIFY(rig.disk.make_folder(other));
         const auto file = rig.open(other / "log");
-        QVERIFY(FaultDiskFixture::write(*file, "kept", 0).has_value());
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(FaultDiskFixture::write(*file, "kept", 0));
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, other / "log"), std::string("kept"));
     }
 
@@ -272,16 +271,16 @@ private slots:
         rig.disk.set(rig.node, full);
         const auto refused = FaultDiskFixture::write(*file, "more", 5);
         QVERIFY(!refused.has_value());
-        QVERIFY(refused.error().detail.find("No space left") != std::string::npos);
-        QVERIFY(FaultDiskFixture::write(*file, "THERE", 0).has_value()); // Overwriting needs no space.
+        VERIFY_CONTAINS(refused.error().detail, "No space left");
+        QVERIFY(FaultDiskFixture::write(*file, "THERE", 0)); // Overwriting needs no space.
         QVERIFY(!rig.open(rig.node / "new"));
         QVERIFY(!rig.disk.make_folder(rig.node / "t-0").has_value());
         QCOMPARE(rig.disk.space(rig.node)->free, std::uint64_t{0});
-        QVERIFY(rig.disk.space(rig.root)->free > 0);
-        QVERIFY(rig.disk.remove(rig.node / "nothing").has_value());
+        QCOMPARE_GT(rig.disk.space(rig.root)->free, 0);
+        QVERIFY(rig.disk.remove(rig.node / "nothing"));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("THERE"));
         rig.disk.heal(rig.node);
-        QVERIFY(FaultDiskFixture::write(*file, "more", 5).has_value());
+        QVERIFY(FaultDiskFixture::write(*file, "more", 5));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("THEREmore"));
     }
 
@@ -289,22 +288,22 @@ private slots:
         FaultDiskFixture rig;
         {
             const auto file = rig.open(rig.node / "log");
-            QVERIFY(rig.disk.sync_folder(rig.node).has_value());
+            QVERIFY(rig.disk.sync_folder(rig.node));
             DiskFault fault;
             fault.sync_fails = true;
             rig.disk.set(rig.node, fault);
-            QVERIFY(FaultDiskFixture::write(*file, "lost", 0).has_value());
+            QVERIFY(FaultDiskFixture::write(*file, "lost", 0));
             QVERIFY(!file->fdatasync().has_value());
             QVERIFY(!rig.disk.sync_folder(rig.node).has_value());
             QVERIFY(!rig.disk.sync_all(rig.node).has_value());
         }
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string(""));
     }
 
     void a_file_exposes_its_descriptor_for_zero_copy_reads() {
         FaultDiskFixture rig;
-        QVERIFY(rig.open(rig.node / "log")->descriptor() >= 0);
+        QCOMPARE_GE(rig.open(rig.node / "log")->descriptor(), 0);
     }
 
     void latency_applies_only_to_the_slow_folder() {
@@ -314,7 +313,7 @@ private slots:
         rig.disk.set(rig.node, slow);
         QCOMPARE(rig.disk.injected_latency(rig.node), base::Duration(100ms));
         QCOMPARE(rig.disk.injected_latency(rig.root / "broker-2"), base::Duration{});
-        QVERIFY(rig.disk.fault(rig.node) == slow);
+        QCOMPARE(rig.disk.fault(rig.node), slow);
         rig.disk.heal(rig.node);
         QCOMPARE(rig.disk.injected_latency(rig.node), base::Duration{});
     }
@@ -329,29 +328,27 @@ private slots:
         Offset written_to;
         {
             auto dir = storage::LogDir::open(rig.disk, clock, rng, rig.node, identity);
-            QVERIFY(dir.has_value());
+            QVERIFY(dir);
             auto log = (*dir)->open_log(name, base::Uuid::random(rng), {});
-            QVERIFY(log.has_value());
+            QVERIFY(log);
             const std::string value(1000, 'v');
-            for (int i = 0; i < 10; ++i)
-                QVERIFY(test::append(**log, test::batch_of(3, value, 1000 + i)).has_value());
+            for (int i = 0; i < 10; ++i) QVERIFY(test::append(**log, test::batch_of(3, value, 1000 + i)));
             const FlushJob job = (*log)->flush_job();
-            QVERIFY(job.run().has_value());
+            QVERIFY(job.run());
             (*log)->flushed(job.mark);
             flushed_to = (*log)->log_end_offset();
-            for (int i = 0; i < 10; ++i)
-                QVERIFY(test::append(**log, test::batch_of(3, value, 2000 + i)).has_value());
+            for (int i = 0; i < 10; ++i) QVERIFY(test::append(**log, test::batch_of(3, value, 2000 + i)));
             written_to = (*log)->log_end_offset();
         } // Killed without a clean close.
-        QVERIFY(written_to > flushed_to);
-        QVERIFY(rig.disk.power_loss(rig.node).has_value());
+        QCOMPARE_GT(written_to, flushed_to);
+        QVERIFY(rig.disk.power_loss(rig.node));
         auto dir = storage::LogDir::open(rig.disk, clock, rng, rig.node, identity);
-        QVERIFY(dir.has_value());
+        QVERIFY(dir);
         QVERIFY(!(*dir)->was_clean());
         QCOMPARE((*dir)->found().size(), std::size_t{1});
         auto log = (*dir)->open_log(name, *(*dir)->found()[0].topic_id, {});
-        QVERIFY(log.has_value());
-        QVERIFY((*log)->log_end_offset() == flushed_to);
+        QVERIFY(log);
+        QCOMPARE((*log)->log_end_offset(), flushed_to);
     }
 };
 

@@ -20,7 +20,8 @@ class FileFormatsTest : public QObject {
     Q_OBJECT
 private slots:
     void malformed_text_checkpoints_are_rejected() {
-        QVERIFY(decode_offsets("0\n1\n\nt  0 0\n") && decode_offsets("0\n0\n"));
+        QVERIFY(decode_offsets("0\n1\n\nt  0 0\n"));
+        QVERIFY(decode_offsets("0\n0\n"));
         for (const char* bad : {"", "0\n", "1\n0\n", "0\nx\n", "0\n1\n", "0\n0\nt 0 0\n"})
             QVERIFY2(!decode_offsets(bad) && !EpochCache::decode(bad), bad);
         for (const std::string bad : {"t 0", "t 0 0 0", "t x 0", "t 0 x", "t -1 0", "t 0 -1"})
@@ -33,7 +34,8 @@ private slots:
         MemoryDisk disk;
         LoggedLines warnings;
         put_text(disk, "/bad", "0\n1\n");
-        QVERIFY(read_offsets(disk, "/missing").value().empty() && read_offsets(disk, "/bad").value().empty());
+        VERIFY_EMPTY(read_offsets(disk, "/missing").value());
+        VERIFY_EMPTY(read_offsets(disk, "/bad").value());
         QCOMPARE(warnings.count, 1);
     }
     void identity_files_need_every_key_and_a_known_version() {
@@ -53,7 +55,8 @@ private slots:
                      legal.find(c) != legal.npos);
         for (const std::size_t length : {0U, 249U, 250U})
             QCOMPARE(TopicPartition::parse(std::string(length, 't') + "-0").has_value(), length == 249);
-        QVERIFY(!TopicPartition::parse("t-1x") && !TopicPartition::parse("t-2147483648"));
+        QVERIFY(!TopicPartition::parse("t-1x"));
+        QVERIFY(!TopicPartition::parse("t-2147483648"));
         for (const char* bad : {"0000000000000000000x.log", "-0000000000000000001.log",
                                 "000000000000000000001.log", "00000000000000000001.tmp"})
             QVERIFY2(!parse_offset_file_name(bad, ".log"), bad);
@@ -72,11 +75,11 @@ private slots:
         LogFixture rig;
         QVERIFY(append(*rig.open(), batch_of(1, "x", 0)));
         const auto file = *rig.disk.open(rig.segment(0), OpenMode::read_write);
-        QVERIFY(BatchScanner(file, 0, 68, BatchScanner::Read::headers).next().value() ==
-                BatchScanner::Step::torn);
+        QCOMPARE(BatchScanner(file, 0, 68, BatchScanner::Read::headers).next().value(),
+                 BatchScanner::Step::torn);
         QVERIFY(file->truncate(68));
-        QVERIFY(BatchScanner(file, 0, 69, BatchScanner::Read::batches).next().value() ==
-                BatchScanner::Step::torn);
+        QCOMPARE(BatchScanner(file, 0, 69, BatchScanner::Read::batches).next().value(),
+                 BatchScanner::Step::torn);
         rig.disk.fail_operation(2);
         QVERIFY(!BatchScanner(file, 0, 69, BatchScanner::Read::batches).next());
     }
@@ -89,33 +92,39 @@ private slots:
         // The second entry's version, its first offset twice, and its last offset.
         for (const auto& [at, value] : {std::pair(34U, -1), {44U, -1}, {48U, 6}, {56U, 3}})
             QVERIFY(!loaded.load(patched(file, at, value)));
-        QVERIFY(loaded.load(file) && !loaded.load(file));
+        QVERIFY(loaded.load(file));
+        QVERIFY(!loaded.load(file));
         QCOMPARE(loaded.entries(), written.entries());
         QCOMPARE(loaded.overlapping(Offset(0), Offset(2)).size(), 1U);
         TransactionIndex nested;
         nested.add({base::ProducerId(7), Offset(2), Offset(3), Offset(0)});
-        QVERIFY(nested.overlapping(Offset(0), Offset(2)).empty());
+        VERIFY_EMPTY(nested.overlapping(Offset(0), Offset(2)));
         QVERIFY(TransactionIndex().load(patched(file, 48, 5)));
     }
     void index_entries_must_increase_and_lie_inside_the_segment() {
         SegmentIndex index;
         for (int i = 0; i < 4; ++i) index.add(i, 100U * static_cast<unsigned>(i), 100, std::min(i, 2), 0);
-        QVERIFY(index.last_before(200, 3) == 200U && index.last_before(199, 3) == 100U &&
-                index.last_before(200, 2) == 100U && !index.last_before(99, 3));
+        QCOMPARE(index.last_before(200, 3), 200U);
+        QCOMPARE(index.last_before(199, 3), 100U);
+        QCOMPARE(index.last_before(200, 2), 100U);
+        QVERIFY(!index.last_before(99, 3));
         QCOMPARE(index.relative_offset_of_largest(), 2);
         const auto offsets = index.encode_offsets(), times = index.encode_times();
-        QVERIFY(SegmentIndex::decode(offsets, times, 301) && !SegmentIndex::decode(offsets, times, 300));
-        QVERIFY(!SegmentIndex::decode(Bytes(offsets).first(23), times, 400) &&
-                !SegmentIndex::decode(offsets, Bytes(times).first(23), 400));
+        QVERIFY(SegmentIndex::decode(offsets, times, 301));
+        QVERIFY(!SegmentIndex::decode(offsets, times, 300));
+        QVERIFY(!SegmentIndex::decode(Bytes(offsets).first(23), times, 400));
+        QVERIFY(!SegmentIndex::decode(offsets, Bytes(times).first(23), 400));
         for (const auto& bad : {patched(offsets, 8, 1), patched(offsets, 12, 100)})
             QVERIFY(!SegmentIndex::decode(bad, times, 400));
         for (const auto& bad : {patched(times, 16, 1), patched(times, 20, 0)})
             QVERIFY(!SegmentIndex::decode(offsets, bad, 400));
-        QVERIFY(SegmentIndex::decode(offsets, patched(times, 20, 1), 400) && SegmentIndex::decode({}, {}, 0));
+        QVERIFY(SegmentIndex::decode(offsets, patched(times, 20, 1), 400));
+        QVERIFY(SegmentIndex::decode({}, {}, 0));
     }
     void a_tier_checkpoint_is_validated_beyond_its_crc() {
         const auto file = TierCheckpoint{Offset(5), Offset(5), {}, {}}.encode();
-        QVERIFY(TierCheckpoint::decode(file) && !TierCheckpoint::decode(patched(file, 18, 6)));
+        QVERIFY(TierCheckpoint::decode(file));
+        QVERIFY(!TierCheckpoint::decode(patched(file, 18, 6)));
         // The version, the log start offset, the local start offset, the size of the epochs and their text.
         for (const auto& [at, value] :
              {std::pair(4U, 1 << 16), {6U, -1}, {18U, 4}, {22U, INT32_MAX}, {26U, 0}})
@@ -129,8 +138,8 @@ private slots:
         for (const int count : {-1, 0, 1, 2}) QCOMPARE(decoded(6, count).has_value(), count == 1);
         // A producer without a last sequence or a last offset has only a marker.
         for (const std::size_t at : {20U, 24U})
-            QVERIFY(decoded(at, -1).value().find(base::ProducerId(7))->empty());
-        QVERIFY(decoded(48, std::int64_t{0}).value().first_unstable_offset() == Offset(0));
+            VERIFY_EMPTY(*decoded(at, -1).value().find(base::ProducerId(7)));
+        QCOMPARE(decoded(48, std::int64_t{0}).value().first_unstable_offset(), Offset(0));
         QVERIFY(ProducerState::decode_snapshot(ProducerState().encode_snapshot(), 0));
     }
 };

@@ -23,10 +23,12 @@ private slots:
         QVERIFY(append(log, TieredLog::batch_at(4), 2));
         QCOMPARE(saved_epochs(rig), "0 0,1 3,2 4");
         log.begin_epoch(LeaderEpoch(3));
-        QVERIFY(log.truncate_to(Offset(9)) && log.latest_epoch().value == 2 &&
-                log.log_end_offset().value == 5);
+        QVERIFY(log.truncate_to(Offset(9)));
+        QCOMPARE(log.latest_epoch().value, 2);
+        QCOMPARE(log.log_end_offset().value, 5);
         rig.disk.fail_operation(4); // After the checkpoint is replaced.
-        QVERIFY(!append(log, TieredLog::batch_at(5), 4) && append(log, TieredLog::batch_at(5), 2));
+        QVERIFY(!append(log, TieredLog::batch_at(5), 4));
+        QVERIFY(append(log, TieredLog::batch_at(5), 2));
         QCOMPARE(saved_epochs(rig), "0 0,1 3,2 4");
         QVERIFY(log.truncate_to(Offset(4)));
         QCOMPARE(saved_epochs(rig), "0 0,1 3");
@@ -48,8 +50,10 @@ private slots:
         Log& log = *rig.log;
         const Error full(kafka::ErrorCode::kafka_storage_error, "full");
         log.on_folder_created(full);
-        QVERIFY(fails_with(append(log, batch_of(1, "x", 1)), "full") && log.wants_folder());
-        QVERIFY(log.folder_job()() && rig.disk.files().size() == 1);
+        VERIFY_FAILS_WITH(append(log, batch_of(1, "x", 1)), "full");
+        QVERIFY(log.wants_folder());
+        QVERIFY(log.folder_job()());
+        QCOMPARE(rig.disk.files().size(), 1);
         stage(log, batch_of(1, "x", 1), 3);
         log.on_folder_created(log.folder_job(LeaderEpoch(4))());
         QVERIFY(log.flush_job().run());
@@ -68,8 +72,9 @@ private slots:
         QCOMPARE(operations_of(rig.disk,
                                [&] {
                                    log->begin_epoch(LeaderEpoch(0));
-                                   QVERIFY(log->truncate_to(Offset(2)) && replicate(*log, 3) &&
-                                           log->flush_job().run());
+                                   QVERIFY(log->truncate_to(Offset(2)));
+                                   QVERIFY(replicate(*log, 3));
+                                   QVERIFY(log->flush_job().run());
                                    log->release_files();
                                }),
                  2);
@@ -77,15 +82,20 @@ private slots:
     void an_unchanged_log_writes_nothing_between_clean_shutdowns() {
         for (const int end : {5, 4}) {
             TieredLog rig(false);
-            QVERIFY(rig.fill(5).log->truncate_to(Offset(end)) && rig.log->close());
+            QVERIFY(rig.fill(5).log->truncate_to(Offset(end)));
+            QVERIFY(rig.log->close());
             const auto writes = rig.disk.writes();
             LoggedLines lines(base::log::Level::info);
             const auto log = rig.open_clean();
-            QVERIFY(!log->recovery().scanned && !log->flush_job().run && log->close());
-            QVERIFY(rig.disk.writes() == writes && lines.count == 0);
+            QVERIFY(!log->recovery().scanned);
+            QVERIFY(!log->flush_job().run);
+            QVERIFY(log->close());
+            QCOMPARE(rig.disk.writes(), writes);
+            QCOMPARE(lines.count, 0);
         }
         TieredLog unwritten;
-        QVERIFY(unwritten.log->truncate_fully_and_start_at(Offset(5)) && unwritten.log->close());
+        QVERIFY(unwritten.log->truncate_fully_and_start_at(Offset(5)));
+        QVERIFY(unwritten.log->close());
         QCOMPARE(unwritten.disk.operations(), 0U);
     }
     void what_recovery_finds_after_a_process_crash_is_synced_by_the_next_flush() {
@@ -93,11 +103,12 @@ private slots:
             TieredLog rig;
             rig.fill(5);
             rig.log = rig.open({.clean = clean}); // The active segment has no index, so it is scanned.
-            QVERIFY(rig.log->recovery().scanned && rig.log->recovery_point() == Offset(0) &&
-                    rig.log->flush_job().run());
+            QVERIFY(rig.log->recovery().scanned);
+            QCOMPARE(rig.log->recovery_point(), Offset(0));
+            QVERIFY(rig.log->flush_job().run());
             QCOMPARE(offsets_of_files(rig.disk, ".index"), "0 2");
             rig.crash(true);
-            QVERIFY(rig.log->log_end_offset() == Offset(5));
+            QCOMPARE(rig.log->log_end_offset(), Offset(5));
         }
     }
     void recovery_trusts_exactly_the_batches_below_the_recovery_point() {
@@ -130,7 +141,8 @@ private slots:
         rig.disk.put(rig.segment(0, ".index.tmp"), {});
         QCOMPARE(rig.open({.recovery_point = Offset(2)})->log_end_offset().value, 4);
         QCOMPARE(offsets_of_files(rig.disk, ".index"), "0");
-        QVERIFY(!file_names(rig.disk).contains(".tmp") && !file_names(rig.disk).contains(".deleted"));
+        VERIFY_NOT_CONTAINS(file_names(rig.disk), ".tmp");
+        VERIFY_NOT_CONTAINS(file_names(rig.disk), ".deleted");
     }
     void a_log_that_ends_below_its_start_offset_is_reset() {
         for (const int start : {5, 6}) {
@@ -147,8 +159,10 @@ private slots:
             const auto cache = std::make_shared<TailCache>();
             rig.log = rig.open({.cache = cache});
             const auto upload = rig.fill().log->tiering().upload_job(Offset(2)).value();
-            QVERIFY(rig.log->truncate_to(Offset(end)) && fails_with(upload(), "truncated"));
-            QVERIFY(cache->bytes() == 0 && !file_names(rig.disk).contains(".deleted"));
+            QVERIFY(rig.log->truncate_to(Offset(end)));
+            VERIFY_FAILS_WITH(upload(), "truncated");
+            QCOMPARE(cache->bytes(), 0);
+            VERIFY_NOT_CONTAINS(file_names(rig.disk), ".deleted");
             QCOMPARE(offsets_of_files(rig.disk, ".log"), end > 0 ? "0 2" : "0");
             QCOMPARE(offsets_of_files(rig.disk, ".txnindex"), "");
             QCOMPARE(state_of(*rig.log), state_of(*TieredLog().fill(end).log));
@@ -156,10 +170,13 @@ private slots:
     }
     void a_log_can_be_truncated_twice_inside_one_gap() {
         TieredLog rig;
-        QVERIFY(replicate(*rig.log, 0) && replicate(*rig.log, 9));
-        for (const int end : {7, 5})
-            QVERIFY(rig.log->truncate_to(Offset(end)) && rig.log->log_end_offset().value == end &&
-                    rig.log->size() == 69);
+        QVERIFY(replicate(*rig.log, 0));
+        QVERIFY(replicate(*rig.log, 9));
+        for (const int end : {7, 5}) {
+            QVERIFY(rig.log->truncate_to(Offset(end)));
+            QCOMPARE(rig.log->log_end_offset().value, end);
+            QCOMPARE(rig.log->size(), 69);
+        }
     }
     void a_snapshot_from_kafka_is_completed_from_the_log() {
         LogFixture rig{.config = {.index_interval_bytes = 1}};
@@ -192,7 +209,8 @@ private slots:
     void a_flush_makes_a_replaced_epoch_checkpoint_durable() {
         TieredLog rig;
         QVERIFY(rig.fill(3).log->flush_job().run());
-        QVERIFY(append(*rig.log, TieredLog::batch_at(3), 1) && rig.log->flush_job().run());
+        QVERIFY(append(*rig.log, TieredLog::batch_at(3), 1));
+        QVERIFY(rig.log->flush_job().run());
         rig.disk.power_cut();
         QCOMPARE(saved_epochs(rig), "0 0,1 3");
     }
@@ -204,7 +222,8 @@ private slots:
             const FlushJob job = rig.log->flush_job();
             QVERIFY(job.run());
             rig.log->flushed(job.mark);
-            QVERIFY(append(*rig.log, TieredLog::batch_at(2)) && rig.log->flush_job().run());
+            QVERIFY(append(*rig.log, TieredLog::batch_at(2)));
+            QVERIFY(rig.log->flush_job().run());
             rig.crash(true);
             QCOMPARE(rig.log->log_end_offset().value, 3);
         }
@@ -222,7 +241,8 @@ private slots:
         QCOMPARE((FailureSweep<TieredLog>{prepare, start, &TieredLog::described}.run()), "");
         TieredLog rig;
         prepare(rig);
-        QVERIFY(rig.disk.remove(rig.folder / "leader-epoch-checkpoint") && start(rig));
+        QVERIFY(rig.disk.remove(rig.folder / "leader-epoch-checkpoint"));
+        QVERIFY(start(rig));
         QCOMPARE(rig.described(), TieredLog::intact(0, 5));
     }
 };

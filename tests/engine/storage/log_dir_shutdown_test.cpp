@@ -48,7 +48,10 @@ private slots:
         QCOMPARE((DirSweep{[](OpenLogDir&) {}, &OpenLogDir::start}.run()), "");
     }
     void a_start_durably_consumes_the_clean_shutdown_file() {
-        const auto stopped = [](OpenLogDir& rig) { QVERIFY(rig.start() && rig.dir->close({})); };
+        const auto stopped = [](OpenLogDir& rig) {
+            QVERIFY(rig.start());
+            QVERIFY(rig.dir->close({}));
+        };
         const auto clean_after_power_loss = [](OpenLogDir& rig) {
             rig.disk.power_cut();
             return QString(rig.start() && !rig.dir->was_clean() ? "unclean" : "clean");
@@ -77,10 +80,12 @@ private slots:
         for (const int changed : {4, 5}) {
             OpenLogDir rig;
             rig.populate(changed + 1);
-            QVERIFY(rig.logs[1]->close() && rig.disk.sync_all("/"));
+            QVERIFY(rig.logs[1]->close());
+            QVERIFY(rig.disk.sync_all("/"));
             rig.logs[0]->flushed(rig.logs[0]->flush_mark());
-            QVERIFY(rig.disk.make_folder("/other") && write_new_file(rig.disk, "/other/file", {}) &&
-                    rig.stop());
+            QVERIFY(rig.disk.make_folder("/other"));
+            QVERIFY(write_new_file(rig.disk, "/other/file", {}));
+            QVERIFY(rig.stop());
             rig.disk.power_cut();
             QCOMPARE(rig.disk.exists("/other/file"), changed > 4);
             QCOMPARE(rig.disk.content(rig.segment(0, ".timeindex")).size(), 12U);
@@ -90,7 +95,9 @@ private slots:
         for (const std::string_view lost : {"nothing", "segment", "folder", "epoch"}) {
             OpenLogDir rig;
             rig.populate();
-            QVERIFY(rig.stop(0) && rig.start() && rig.stop(-1));
+            QVERIFY(rig.stop(0));
+            QVERIFY(rig.start());
+            QVERIFY(rig.stop(-1));
             if (lost == "segment") rig.disk.put(rig.segment(0), {});
             if (lost == "folder") QVERIFY(remove_tree(rig.disk, rig.folder));
             if (lost == "epoch") put_text(rig.disk, "/data/.kafka_cleanshutdown", R"({"version":12345})");
@@ -112,27 +119,31 @@ private slots:
             QVERIFY(rig.dir->checkpoint_job({&row, 1})());
             QCOMPARE(rig.disk.writes() - before, files);
         }
-        QVERIFY(read_offsets(rig.disk, "/data/log-start-offset-checkpoint").value().empty());
+        VERIFY_EMPTY(read_offsets(rig.disk, "/data/log-start-offset-checkpoint").value());
     }
     void an_offline_directory_never_shuts_down_cleanly() {
         OpenLogDir rig;
         rig.populate();
         for (const char* why : {"first", "second"})
             rig.dir->take_offline({kafka::ErrorCode::kafka_storage_error, why});
-        QVERIFY(fails_with(rig.stop(), "first"));
-        QVERIFY(rig.start() && !rig.dir->was_clean());
+        VERIFY_FAILS_WITH(rig.stop(), "first");
+        QVERIFY(rig.start());
+        QVERIFY(!rig.dir->was_clean());
     }
     void missing_directory_and_topic_ids_are_added() {
         OpenLogDir rig;
         put_text(rig.disk, "/data/meta.properties", "version=1\ncluster.id=cluster\nnode.id=1");
         rig.disk.put("/data/not-a-folder-0", {});
-        QVERIFY(append(*rig.open(), batch_of(2, "x", 1000)) && rig.start());
-        QVERIFY(!rig.dir->directory_id().is_zero() && !rig.dir->pending_deletions_job());
+        QVERIFY(append(*rig.open(), batch_of(2, "x", 1000)));
+        QVERIFY(rig.start());
+        QVERIFY(!rig.dir->directory_id().is_zero());
+        QVERIFY(!rig.dir->pending_deletions_job());
         rig.disk.fail_operation(2);
         QVERIFY(!rig.dir->open_log(rig.name(), rig.id, {}));
         for (const auto id : {rig.id, base::TopicId()})
             QCOMPARE(rig.dir->open_log(rig.name(), id, {}).value()->log_end_offset().value, 2);
-        QVERIFY(rig.start() && rig.dir->found().at(0).topic_id == rig.id);
+        QVERIFY(rig.start());
+        QCOMPARE(rig.dir->found().at(0).topic_id, rig.id);
     }
     void a_folder_of_another_topic_is_not_served_if_it_cannot_be_set_aside() {
         OpenLogDir rig;

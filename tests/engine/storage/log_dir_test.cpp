@@ -1,7 +1,7 @@
-#include "platform/posix_disk.h"
 #include "kafka/storage/log_dir.h"
 #include "kafka/storage/meta_properties.h"
 #include "log_rig.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 
 #include <QScopeGuard>
@@ -32,10 +32,9 @@ private slots:
 
     void a_new_folder_gets_meta_properties() {
         auto dir = open();
-        QVERIFY(dir.has_value());
+        QVERIFY(dir);
         const auto meta = text(disk_, "/data/broker-1/meta.properties");
-        QVERIFY(meta.find("version=1\ncluster.id=5L6g3nShT-eMCtK--X86sw\nnode.id=1\ndirectory.id=") !=
-                std::string::npos);
+        VERIFY_CONTAINS(meta, "version=1\ncluster.id=5L6g3nShT-eMCtK--X86sw\nnode.id=1\ndirectory.id=");
         const auto id = (*dir)->directory_id();
         dir->reset();
         QCOMPARE((*open())->directory_id(), id);
@@ -46,12 +45,12 @@ private slots:
         const auto before = disk_.content("/data/broker-1/meta.properties");
         const auto other = LogDir::open(disk_, clock_, rng_, "/data/broker-1",
                                         {"xxxxxxxxxxxxxxxxxxxxxx", base::BrokerId(1)});
-        QVERIFY(other.error().detail.find("belongs to cluster 5L6g3nShT-eMCtK--X86sw") != std::string::npos);
+        VERIFY_CONTAINS(other.error().detail, "belongs to cluster 5L6g3nShT-eMCtK--X86sw");
         const auto node = LogDir::open(disk_, clock_, rng_, "/data/broker-1", {cluster, base::BrokerId(2)});
-        QVERIFY(node.error().detail.find("belongs to node 1, not to node 2") != std::string::npos);
-        QVERIFY(disk_.content("/data/broker-1/meta.properties") == before);
+        VERIFY_CONTAINS(node.error().detail, "belongs to node 1, not to node 2");
+        QCOMPARE(disk_.content("/data/broker-1/meta.properties"), before);
         disk_.put("/data/broker-1/meta.properties", {'x'});
-        QVERIFY(open().error().detail.find("cannot be parsed") != std::string::npos);
+        VERIFY_CONTAINS(open().error().detail, "cannot be parsed");
     }
 
     void kafkas_meta_properties_are_understood() {
@@ -75,12 +74,12 @@ private slots:
             const bool replaced = replace_file(disk_, "/data/checkpoint", after, true).has_value();
             disk_.heal();
             const auto content = disk_.content("/data/checkpoint");
-            if (replaced) QVERIFY(content == after);
+            if (replaced) QCOMPARE(content, after);
             QVERIFY(content == before || content == after);
             if (replaced) break;
             ++failures;
         }
-        QVERIFY(failures > 3); // open, write, sync, rename
+        QCOMPARE_GT(failures, 3); // open, write, sync, rename
     }
 
     void checkpoints_use_kafkas_text_format() {
@@ -89,7 +88,7 @@ private slots:
             {orders, Offset(90), Offset(100), Offset(0)},
             {{"events.v2", base::PartitionIndex(11)}, Offset(5), Offset(6), Offset(4)},
         };
-        QVERIFY(dir->checkpoint_job(rows)().has_value());
+        QVERIFY(dir->checkpoint_job(rows)());
         const path folder = "/data/broker-1";
         QCOMPARE(text(disk_, folder / "recovery-point-offset-checkpoint"),
                  std::string("0\n2\nevents.v2 11 5\norders 0 90\n"));
@@ -103,11 +102,11 @@ private slots:
     void a_clean_shutdown_is_detected_only_at_the_next_start() {
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
-        QVERIFY(append(*log, batch_of(3, "a", 1000)).has_value());
-        QVERIFY(log->close().has_value());
+        QVERIFY(append(*log, batch_of(3, "a", 1000)));
+        QVERIFY(log->close());
         const std::vector<CheckpointRow> rows{{orders, log->recovery_point(), Offset(3), Offset(0)}};
         log.reset();
-        QVERIFY(dir->close(rows, 42).has_value());
+        QVERIFY(dir->close(rows, 42));
         QCOMPARE(text(disk_, "/data/broker-1/.kafka_cleanshutdown"),
                  std::string("{\"version\":0,\"brokerEpoch\":42}"));
         dir.reset();
@@ -115,7 +114,7 @@ private slots:
         dir = *open();
         QVERIFY(dir->was_clean());
         QCOMPARE(dir->found().size(), std::size_t{1});
-        QVERIFY(dir->found()[0].topic_id == topic_id);
+        QCOMPARE(dir->found()[0].topic_id, topic_id);
         log = *dir->open_log(orders, topic_id, {});
         QCOMPARE(log->log_end_offset(), Offset(3));
         QVERIFY(!log->recovery().scanned);
@@ -135,15 +134,15 @@ private slots:
             for (int i = 0; i < count; ++i) {
                 logs.push_back(*dir->open_log({"orders", base::PartitionIndex(i)}, topic_id, {}));
                 all.push_back(logs.back().get());
-                QVERIFY(append(*logs.back(), batch_of(3, "a", 1000)).has_value());
+                QVERIFY(append(*logs.back(), batch_of(3, "a", 1000)));
             }
-            QVERIFY(dir->close_logs(all).has_value());
+            QVERIFY(dir->close_logs(all));
             for (const auto& log : logs) {
                 QCOMPARE(log->recovery_point(), Offset(3));
                 rows.push_back({log->partition(), log->recovery_point(), Offset(3), Offset(0)});
             }
             logs.clear();
-            QVERIFY(dir->close(rows).has_value());
+            QVERIFY(dir->close(rows));
             dir.reset();
             disk_.power_cut();
             dir = *open();
@@ -159,10 +158,10 @@ private slots:
     void records_deleted_inside_a_kept_segment_stay_deleted() {
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
-        for (int i = 0; i < 5; ++i) QVERIFY(append(*log, batch_of(1, "a", 1000)).has_value());
+        for (int i = 0; i < 5; ++i) QVERIFY(append(*log, batch_of(1, "a", 1000)));
         log->set_log_start_offset(Offset(3));
         const std::vector<CheckpointRow> rows{{orders, Offset(0), Offset(5), log->log_start_offset()}};
-        QVERIFY(dir->checkpoint_job(rows)().has_value());
+        QVERIFY(dir->checkpoint_job(rows)());
         log.reset();
         dir.reset();
         log = *(dir = *open())->open_log(orders, topic_id, {});
@@ -172,7 +171,7 @@ private slots:
     void a_folder_with_another_topic_id_is_renamed_as_stray() {
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
-        QVERIFY(append(*log, batch_of(3, "a", 1000)).has_value());
+        QVERIFY(append(*log, batch_of(3, "a", 1000)));
         log.reset();
         dir.reset();
         dir = *open();
@@ -186,7 +185,7 @@ private slots:
         QVERIFY(aside);
         log.reset();
         dir.reset();
-        QVERIFY((*open())->found().empty()); // A stray folder is not listed.
+        VERIFY_EMPTY((*open())->found()); // A stray folder is not listed.
     }
 
     void a_deleted_partition_is_renamed_first_and_removed_later() {
@@ -194,7 +193,7 @@ private slots:
         const path folder = "/data/broker-1";
         const auto write = [&] {
             const auto log = *dir->open_log(orders, topic_id, {});
-            QVERIFY(append(*log, batch_of(3, "a", 1000)).has_value());
+            QVERIFY(append(*log, batch_of(3, "a", 1000)));
         };
         dir->remove(orders).free_space(); // A no-op: it was never written.
         write();
@@ -203,18 +202,18 @@ private slots:
         QVERIFY(!disk_.exists(folder / "orders-0"));
         QCOMPARE((*dir->open_log(orders, topic_id, {}))->log_end_offset(), Offset(0));
         removal.free_space();
-        for (const auto& name : disk_.files()) QVERIFY(name.parent_path() == folder);
+        for (const auto& name : disk_.files()) QCOMPARE(name.parent_path(), folder);
     }
 
     void a_clean_shutdown_completes_pending_deletions() {
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
-        QVERIFY(append(*log, batch_of(3, "a", 1000)).has_value());
+        QVERIFY(append(*log, batch_of(3, "a", 1000)));
         log.reset();
         const auto removal = dir->remove(orders); // Its jobs never run.
-        QVERIFY(dir->close({}).has_value());
+        QVERIFY(dir->close({}));
         dir.reset();
-        QVERIFY((*open())->found().empty());
+        VERIFY_EMPTY((*open())->found());
     }
 
     void a_recreated_partition_starts_empty_while_the_old_one_awaits_deletion() {
@@ -222,12 +221,12 @@ private slots:
         const path folder = "/data/broker-1";
         const auto old = base::Uuid::random(rng_);
         auto log = *dir->open_log(orders, old, {});
-        QVERIFY(append(*log, batch_of(3, "a", 1000)).has_value());
+        QVERIFY(append(*log, batch_of(3, "a", 1000)));
         log.reset();
         const auto removal = dir->remove(orders); // Its jobs are still queued.
         log = *dir->open_log(orders, topic_id, {});
         QCOMPARE(log->log_end_offset(), Offset(0));
-        QVERIFY(append(*log, batch_of(2, "b", 1000)).has_value());
+        QVERIFY(append(*log, batch_of(2, "b", 1000)));
         removal.rename_folder(); // Must not rename the new folder.
         QVERIFY(disk_.exists(folder / "orders-0"));
         log.reset();
@@ -251,20 +250,20 @@ private slots:
         const auto restore = qScopeGuard([&] { setrlimit(RLIMIT_NOFILE, &before); });
         auto dir = LogDir::open(real, clock_, rng_, temporary.filePath("broker-1").toStdString(),
                                 {cluster, base::BrokerId(1)});
-        QVERIFY(dir.has_value());
+        QVERIFY(dir);
         std::vector<std::unique_ptr<Log>> logs;
         for (int i = 0; i < 300; ++i) {
             auto log = (*dir)->open_log({"wide", base::PartitionIndex(i)}, topic_id, {});
-            QVERIFY2(log.has_value(), log ? "" : log.error().detail.c_str());
+            QVERIFY(log);
             logs.push_back(std::move(*log));
         }
         for (int round = 0; round < 2; ++round)
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
-                QVERIFY2(written.has_value(), written ? "" : written.error().detail.c_str());
+                QVERIFY(written);
                 QVERIFY(log->flush_job().run); // This also opens the file.
             }
-        QVERIFY((*dir)->open_files().size() <= 90);
+        QCOMPARE_LE((*dir)->open_files().size(), 90);
         for (const auto& log : logs) QCOMPARE(batches(*log, Offset(0)).size(), std::size_t{2});
         logs.clear();
         QCOMPARE((*dir)->open_files().size(), std::size_t{0});
@@ -281,7 +280,7 @@ private slots:
         const auto restore = qScopeGuard([&] { setrlimit(RLIMIT_NOFILE, &before); });
         auto dir = LogDir::open(real, clock_, rng_, temporary.filePath("broker-1").toStdString(),
                                 {cluster, base::BrokerId(1)});
-        QVERIFY(dir.has_value());
+        QVERIFY(dir);
         LogConfig one_batch_per_segment;
         one_batch_per_segment.segment_bytes = 100;
         std::vector<std::unique_ptr<Log>> logs;
@@ -291,12 +290,12 @@ private slots:
         for (int round = 0; round < 2; ++round)
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
-                QVERIFY2(written.has_value(), written ? "" : written.error().detail.c_str());
+                QVERIFY(written);
             }
     }
 
     void only_valid_partition_folder_names_parse() {
-        QVERIFY(TopicPartition::parse("orders-0").has_value());
+        QVERIFY(TopicPartition::parse("orders-0"));
         QCOMPARE(TopicPartition::parse("a-b-12")->topic, std::string("a-b"));
         QCOMPARE(TopicPartition::parse("__cluster_metadata-0")->partition, base::PartitionIndex(0));
         for (const char* name : {"orders", "orders-", "-0", "orders-x", "orders-01", "orders-99999999999",
@@ -309,12 +308,12 @@ private slots:
         platform::PosixDisk disk;
         const path folder = path(temporary.path().toStdString()) / "broker-1";
         auto first = LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
-        QVERIFY(first.has_value());
+        QVERIFY(first);
         const auto second = LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
-        QVERIFY(second.error().detail.find(folder.string()) != std::string::npos);
-        QVERIFY(second.error().detail.find("another process") != std::string::npos);
+        VERIFY_CONTAINS(second.error().detail, folder.string());
+        VERIFY_CONTAINS(second.error().detail, "another process");
         first->reset();
-        QVERIFY(LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)}).has_value());
+        QVERIFY(LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)}));
     }
 
     void a_permission_error_suggests_the_next_step() {
@@ -329,7 +328,7 @@ private slots:
         const auto dir = LogDir::open(disk, clock_, rng_, parent / "broker-1", {cluster, base::BrokerId(1)});
         ::setfsuid(::geteuid());
         QVERIFY(!dir);
-        QVERIFY(dir.error().detail.find("choose another folder") != std::string::npos);
+        VERIFY_CONTAINS(dir.error().detail, "choose another folder");
     }
 
     void logs_survive_restarts_on_a_real_disk() {
@@ -341,13 +340,13 @@ private slots:
             auto log = *dir->open_log(orders, topic_id, {.segment_bytes = 3 << 20});
             QCOMPARE(log->log_end_offset(), Offset(run * 600));
             for (int i = 0; i < 600; ++i) stage(*log, batch_of(1, std::string(10'000, 'x'), 1000));
-            QVERIFY(log->write_staged().has_value());
+            QVERIFY(log->write_staged());
             QCOMPARE(batches(*log, Offset(0)).size(), static_cast<std::size_t>(600 * (run + 1)));
             if (run != 1) continue;
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
             const std::vector<CheckpointRow> rows{{orders, log->recovery_point(), Offset(0), Offset(0)}};
             log.reset();
-            QVERIFY(dir->close(rows).has_value());
+            QVERIFY(dir->close(rows));
         }
     }
 

@@ -137,7 +137,8 @@ private slots:
     void a_truncation_reports_disk_errors() {
         for (const int offset : {0, 3}) {
             const auto prepare = [](TieredLog& rig) {
-                QVERIFY(rig.fill(5).offload(2) && rig.log->close());
+                QVERIFY(rig.fill(5).offload(2));
+                QVERIFY(rig.log->close());
                 rig.log = rig.open_clean();
             };
             QCOMPARE((LogSweep{prepare, [&](TieredLog& rig) { return rig.log->truncate_to(Offset(offset)); },
@@ -148,7 +149,8 @@ private slots:
     }
     void a_truncation_into_a_gap_reports_disk_errors() {
         const auto prepare = [](TieredLog& rig) {
-            QVERIFY(replicate(*rig.log, 0) && replicate(*rig.log, 5));
+            QVERIFY(replicate(*rig.log, 0));
+            QVERIFY(replicate(*rig.log, 5));
         };
         QCOMPARE(
             (LogSweep{prepare, [](TieredLog& rig) { return rig.log->truncate_to(Offset(3)); }, log_and_files}
@@ -158,8 +160,9 @@ private slots:
     void retention_reports_disk_errors() {
         for (const bool local : {false, true}) {
             const auto prepare = [&](TieredLog& rig) {
-                QVERIFY(rig.fill(5).offload(2) && rig.log->close() &&
-                        rig.disk.remove(rig.segment(2, ".index")));
+                QVERIFY(rig.fill(5).offload(2));
+                QVERIFY(rig.log->close());
+                QVERIFY(rig.disk.remove(rig.segment(2, ".index")));
                 rig.config.remote_copy_disabled = !local;
                 rig.config.local_retention_ms = 0;
                 rig.log = rig.open_clean();
@@ -200,10 +203,10 @@ private slots:
         QVERIFY(!append(*rig.log, TieredLog::batch_at(9), 2));
         rig.disk.fail_operation(1, "second");
         QVERIFY(!rig.log->flush_if_due());
-        QVERIFY(fails_with(append(*rig.log, TieredLog::batch_at(9), 2), "first"));
+        VERIFY_FAILS_WITH(append(*rig.log, TieredLog::batch_at(9), 2), "first");
         QVERIFY(!rig.begin_offload(4).value());
-        QVERIFY(fails_with(rig.log->tiering().begin_restart(TieredLog::state_at(12)), "first"));
-        QVERIFY(fails_with(rig.log->close(), "first"));
+        VERIFY_FAILS_WITH(rig.log->tiering().begin_restart(TieredLog::state_at(12)), "first");
+        VERIFY_FAILS_WITH(rig.log->close(), "first");
     }
     void a_failed_write_leaves_no_trace_in_later_snapshots() {
         TieredLog rig;
@@ -220,7 +223,9 @@ private slots:
     void a_flush_that_began_before_a_truncation_does_not_cover_later_batches() {
         TieredLog rig;
         const FlushJob job = rig.fill().log->flush_job();
-        QVERIFY(job.run() && rig.log->truncate_to(Offset(5)) && append(*rig.log, TieredLog::batch_at(5), 3));
+        QVERIFY(job.run());
+        QVERIFY(rig.log->truncate_to(Offset(5)));
+        QVERIFY(append(*rig.log, TieredLog::batch_at(5), 3));
         rig.log->flushed(job.mark);
         QCOMPARE(rig.log->recovery_point(), Offset(0));
     }
@@ -247,9 +252,9 @@ private slots:
         for (const int base : {0, 2})
             QVERIFY((*rig.disk.open(rig.segment(base), OpenMode::read_write))->truncate(65));
         std::vector<Byte> bytes(upload->size);
-        QVERIFY(fails_with(upload->read(bytes, 0), "at byte 65"));
-        QVERIFY(fails_with(rig.upload(2), "at byte 69"));
-        QVERIFY(fails_with(rig.log->read(Offset(0), 1000, Offset(9), true), "at byte 0"));
+        VERIFY_FAILS_WITH(upload->read(bytes, 0), "at byte 65");
+        VERIFY_FAILS_WITH(rig.upload(2), "at byte 69");
+        VERIFY_FAILS_WITH(rig.log->read(Offset(0), 1000, Offset(9), true), "at byte 0");
     }
     void a_clean_start_still_checks_the_headers_of_the_active_segment() {
         struct Damage {

@@ -34,8 +34,8 @@ private slots:
         const auto log = rig.open();
         QVERIFY(append(*log, batch_of(1, "x", 1), -1));
         const auto far = batch_of(1, "x", 1, {.base_offset = INT32_MAX});
-        QVERIFY(log->append_as_follower(far, *records::parse_header(far.bytes())) &&
-                replicate(*log, 1LL << 31));
+        QVERIFY(log->append_as_follower(far, *records::parse_header(far.bytes())));
+        QVERIFY(replicate(*log, 1LL << 31));
         QCOMPARE(offsets_of_files(rig.disk, ".log"), "0 2147483648");
         QCOMPARE(state_of(*rig.open()), state_of(*log));
         QCOMPARE(log->epochs().size(), 1U); // The first two batches have no leader epoch.
@@ -83,8 +83,9 @@ private slots:
         small.add(Offset(0), Offset(1), batch_of(1, "x", 0));
         large.add(Offset(0), Offset(1), batch_of(200, "x", 0));
         base::Buffers out;
-        QVERIFY(small.holds(Offset(0)) && small.read(Offset(1), Offset(2), 1000, true, out) == Offset(1) &&
-                out.empty());
+        QVERIFY(small.holds(Offset(0)));
+        QCOMPARE(small.read(Offset(1), Offset(2), 1000, true, out), Offset(1));
+        VERIFY_EMPTY(out);
     }
     void timestamp_lookups_agree_with_a_scan_for_every_start_and_limit() {
         const std::vector<std::int64_t> times{-1, -1, -1, -1, -1, 0, -1, 0, 9, 3, 5, 5, 5, 2, 1, 12};
@@ -148,10 +149,11 @@ private slots:
         const auto log = rig.open();
         QVERIFY(append(*log, batch_of(1, "x", 1)));
         QCOMPARE(rig.disk.reserved(rig.segment(0)), 0U);
-        QVERIFY(append(*log, batch_of(1, std::string((1U << 20U) - 69 - 72, 'x'), 1)) &&
-                log->size() == 1U << 20U);
+        QVERIFY(append(*log, batch_of(1, std::string((1U << 20U) - 69 - 72, 'x'), 1)));
+        QCOMPARE(log->size(), 1U << 20U);
         const auto reserved = rig.disk.reserved(rig.segment(0));
-        QVERIFY(reserved > log->size() && rig.open());
+        QCOMPARE_GT(reserved, log->size());
+        QVERIFY(rig.open());
         QCOMPARE(rig.disk.reserved(rig.segment(0)), log->size());
     }
 };

@@ -25,7 +25,7 @@ private slots:
         std::vector<std::size_t> ends;
         {
             auto log = fixture_->open();
-            for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i)).has_value());
+            for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i)));
             all = batches(*log, Offset(0));
         }
         const auto whole = fixture_->disk.content(fixture_->segment(0));
@@ -33,13 +33,13 @@ private slots:
             LogFixture rig;
             rig.disk.put(rig.segment(0), {whole.begin(), whole.begin() + static_cast<std::ptrdiff_t>(cut)});
             auto log = rig.open();
-            QVERIFY(log != nullptr);
+            QCOMPARE_NE(log, nullptr);
             std::size_t good = 0;
             for (std::size_t end = 0; good < all.size() && (end += all[good].size()) <= cut;) ++good;
             const auto left = batches(*log, Offset(0));
             QCOMPARE(left.size(), good);
             QVERIFY(std::equal(left.begin(), left.end(), all.begin()));
-            QVERIFY(append(*log, batch_of(1, "next", 2000)).has_value());
+            QVERIFY(append(*log, batch_of(1, "next", 2000)));
             QCOMPARE(batches(*rig.open(), Offset(0)).size(), good + 1);
         }
     }
@@ -48,7 +48,7 @@ private slots:
         Batches all;
         {
             auto log = fixture_->open();
-            for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i), 3).has_value());
+            for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i), 3));
             all = batches(*log, Offset(0));
         }
         const auto whole = fixture_->disk.content(fixture_->segment(0));
@@ -60,12 +60,12 @@ private slots:
             rig.disk.put(rig.segment(0), damaged);
             rig.disk.put(rig.folder / "leader-epoch-checkpoint", epochs);
             auto log = rig.open();
-            QVERIFY(log != nullptr);
+            QCOMPARE_NE(log, nullptr);
             std::size_t before = 0; // Whole batches before the damage.
             for (std::size_t end = 0; before < all.size() && (end += all[before].size()) <= bit / 8;)
                 ++before;
             const auto left = batches(*log, Offset(0));
-            QVERIFY(left.size() >= before);
+            QCOMPARE_GE(left.size(), before);
             for (std::size_t i = 0; i < left.size(); ++i) QVERIFY(same_records(left[i], all[i]));
         }
     }
@@ -79,10 +79,10 @@ private slots:
             for (int i = 0; i < 20; ++i) {
                 const records::BatchOptions options{
                     .producer_id = 5, .producer_epoch = 0, .base_sequence = 2 * i};
-                QVERIFY(append(*log, batch_of(2, "value", 1000 + i, options), i / 5).has_value());
+                QVERIFY(append(*log, batch_of(2, "value", 1000 + i, options), i / 5));
             }
             all = batches(*log, Offset(0));
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
         }
         for (const auto& name : fixture_->disk.files()) {
             const auto content = fixture_->disk.content(name);
@@ -96,7 +96,7 @@ private slots:
                 damaged[bit / 8] = static_cast<base::Byte>(damaged[bit / 8] ^ (1U << (bit % 8)));
                 rig.disk.put(name, damaged);
                 auto log = rig.open_clean();
-                QVERIFY(log != nullptr);
+                QCOMPARE_NE(log, nullptr);
                 QVERIFY2(batches(*log, Offset(0)) == all, qPrintable(QString::fromStdString(name.string())));
                 for (int offset = 0; offset < 40; ++offset) {
                     const auto got = log->read(Offset(offset), 1, Offset(40), true);
@@ -118,11 +118,11 @@ private slots:
                 const bool reached = fixture_->disk.operations() >= n;
                 fixture_->disk.heal();
                 auto log = fixture_->open();
-                QVERIFY(log != nullptr);
+                QCOMPARE_NE(log, nullptr);
                 const auto left = batches(*log, Offset(0));
                 QVERIFY2(left.size() >= acked.size(), qPrintable(QString("operation %1").arg(n)));
                 QVERIFY(std::equal(acked.begin(), acked.end(), left.begin()));
-                QVERIFY(append(*log, batch_of(1, "after", 9000)).has_value());
+                QVERIFY(append(*log, batch_of(1, "after", 9000)));
                 if (!reached) break;
             }
         }
@@ -141,8 +141,8 @@ private slots:
             const bool reached = rig.disk.operations() >= n;
             rig.disk.heal();
             auto log = rig.open();
-            QVERIFY(log != nullptr);
-            QVERIFY(batches(*log, Offset(0)) == all);
+            QCOMPARE_NE(log, nullptr);
+            QCOMPARE(batches(*log, Offset(0)), all);
             if (!reached) break;
         }
     }
@@ -157,7 +157,7 @@ private slots:
             Offset recovery_point(0);
             for (int restart = 0; restart < 3; ++restart) {
                 auto log = fixture_->open({.recovery_point = recovery_point});
-                QVERIFY(log != nullptr);
+                QCOMPARE_NE(log, nullptr);
                 const auto left = batches(*log, Offset(0));
                 QVERIFY2(left.size() >= flushed && left.size() <= written.size(),
                          qPrintable(QString("seed %1").arg(seed)));
@@ -166,7 +166,7 @@ private slots:
                 for (int step = 0; step < 30; ++step) {
                     if (rng.chance(1, 6)) {
                         const FlushJob job = log->flush_job();
-                        if (job.run) QVERIFY(job.run().has_value());
+                        if (job.run) QVERIFY(job.run());
                         log->flushed(job.mark);
                         flushed = written.size();
                         recovery_point = log->recovery_point();
@@ -174,7 +174,7 @@ private slots:
                     }
                     const std::string value(rng.below(400), 'v');
                     auto batch = batch_of(2, value, 1000 + step);
-                    QVERIFY(append(*log, batch, restart).has_value());
+                    QVERIFY(append(*log, batch, restart));
                     written.emplace_back(batch.bytes().begin(), batch.bytes().end());
                 }
                 log.reset();
@@ -191,10 +191,10 @@ private slots:
             for (int i = 0; i < 20; ++i) {
                 const records::BatchOptions options{
                     .producer_id = 5, .producer_epoch = 0, .base_sequence = 2 * i};
-                QVERIFY(append(*log, batch_of(2, "value", 1000 + i, options), i / 5).has_value());
+                QVERIFY(append(*log, batch_of(2, "value", 1000 + i, options), i / 5));
             }
             all = batches(*log, Offset(0));
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
         }
         for (const bool clean : {false, true}) {
             LogFixture rig;
@@ -203,8 +203,8 @@ private slots:
                 if (name.extension() == ".log") rig.disk.put(name, fixture_->disk.content(name));
             }
             auto log = rig.open({.recovery_point = Offset(clean ? INT64_MAX : 0), .clean = clean});
-            QVERIFY(log != nullptr);
-            QVERIFY(batches(*log, Offset(0)) == all);
+            QCOMPARE_NE(log, nullptr);
+            QCOMPARE(batches(*log, Offset(0)), all);
             QCOMPARE(log->epoch_end_offset(LeaderEpoch(1)).end, Offset(20));
             QCOMPARE(log->producers().find(base::ProducerId(5))->last().last_sequence, 39);
             QCOMPARE(log->max_timestamp(Offset(40))->value().timestamp, 1020);
@@ -215,18 +215,18 @@ private slots:
         for (int i = 0; i < 2; ++i) {
             auto log = fixture_->open();
             for (int k = 0; k < 500; ++k) stage(*log, batch_of(2, std::string(100, 'v'), 1000 + k));
-            QVERIFY(log->write_staged().has_value());
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->write_staged());
+            QVERIFY(log->close());
         }
         const auto before = fixture_->disk.reads();
         auto log = fixture_->open_clean();
         QCOMPARE(log->log_end_offset(), Offset(2000));
         QVERIFY(!log->recovery().scanned);
-        QVERIFY(fixture_->disk.reads() - before < 12);
+        QCOMPARE_LT(fixture_->disk.reads() - before, 12);
         QCOMPARE(log->recovery_point(), Offset(2000));
-        QVERIFY(append(*log, batch_of(2, "more", 5000)).has_value());
+        QVERIFY(append(*log, batch_of(2, "more", 5000)));
         QCOMPARE(batches(*log, Offset(1990)).size(), std::size_t{6});
-        QVERIFY(log->close().has_value());
+        QVERIFY(log->close());
         log = fixture_->open_clean();
         QCOMPARE(log->log_end_offset(), Offset(2002));
     }
@@ -252,9 +252,9 @@ private:
                 for (int i = 0; i < total; ++i) {
                     const records::BatchOptions options{
                         .producer_id = 5, .producer_epoch = 0, .base_sequence = i};
-                    QVERIFY(append(*log, batch_of(1, "value", 1000 + i, options)).has_value());
+                    QVERIFY(append(*log, batch_of(1, "value", 1000 + i, options)));
                 }
-                if (clean) QVERIFY(log->close().has_value());
+                if (clean) QVERIFY(log->close());
             }
             auto log = clean ? fixture_->open_clean() : fixture_->open();
             for (int i = total - 5; i < total; ++i) {

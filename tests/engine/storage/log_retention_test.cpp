@@ -18,19 +18,19 @@ private slots:
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(start + 1500 + 150); // Batch times are start, start + 100, ...
         const auto result = log->apply_retention(log->log_end_offset());
-        QVERIFY(result.has_value());
-        QVERIFY(result->segments >= 1);
+        QVERIFY(result);
+        QCOMPARE_GE(result->segments, 1);
         const auto first = log->log_start_offset();
-        QVERIFY(first > Offset(0));
+        QCOMPARE_GT(first, Offset(0));
         // The oldest kept segment holds a record that is young enough.
         const auto kept = log->max_timestamp(Offset(first.value + 3));
-        QVERIFY(kept->value().timestamp >= start + 500);
+        QCOMPARE_GE(kept->value().timestamp, start + 500);
         QVERIFY(!fixture_->disk.exists(fixture_->segment(0)));
         QVERIFY(fixture_->disk.exists(fixture_->segment(0, ".log.deleted")));
         result->work();
         QVERIFY(!fixture_->disk.exists(fixture_->segment(0, ".log.deleted")));
-        QVERIFY(log->read(Offset(0), 100, Offset(30), true).error().code ==
-                kafka::ErrorCode::offset_out_of_range);
+        QCOMPARE(log->read(Offset(0), 100, Offset(30), true).error().code,
+                 kafka::ErrorCode::offset_out_of_range);
         QCOMPARE(batches(*log, first).size(), static_cast<std::size_t>(30 - first.value));
     }
 
@@ -42,9 +42,9 @@ private slots:
         const auto result = log->apply_retention(log->log_end_offset());
         QCOMPARE(log->log_start_offset(), Offset(30));
         QCOMPARE(log->size(), std::uint64_t{0});
-        QVERIFY(result->bytes > 0);
+        QCOMPARE_GT(result->bytes, 0);
         QCOMPARE(fixture_->open()->log_end_offset(), Offset(30)); // Also after kill -9 without a checkpoint.
-        QVERIFY(append(*log, batch_of(1, "next", start)).has_value());
+        QVERIFY(append(*log, batch_of(1, "next", start)));
         log = fixture_->open({.log_start_offset = Offset(30)});
         QCOMPARE(log->log_start_offset(), Offset(30));
         QCOMPARE(log->log_end_offset(), Offset(31));
@@ -64,8 +64,8 @@ private slots:
         fixture_->config.retention_bytes = 1000;
         log->set_config(fixture_->config);
         const auto result = log->apply_retention(log->log_end_offset());
-        QVERIFY(log->size() >= 1000);
-        QVERIFY(log->size() < 1300);
+        QCOMPARE_GE(log->size(), 1000);
+        QCOMPARE_LT(log->size(), 1300);
         QCOMPARE(result->bytes, before - log->size());
     }
 
@@ -75,9 +75,9 @@ private slots:
         fixture_->config.retention_bytes = 0;
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(start + 100'000);
-        QVERIFY(log->apply_retention(Offset(10)).has_value());
-        QVERIFY(log->log_start_offset() <= Offset(10));
-        QVERIFY(log->log_start_offset() > Offset(0));
+        QVERIFY(log->apply_retention(Offset(10)));
+        QCOMPARE_LE(log->log_start_offset(), Offset(10));
+        QCOMPARE_GT(log->log_start_offset(), Offset(0));
         QCOMPARE(log->apply_retention(Offset(0))->segments, std::size_t{0});
     }
 
@@ -95,7 +95,7 @@ private slots:
         auto log = filled(30);
         log->set_log_start_offset(Offset(14));
         QCOMPARE(log->log_start_offset(), Offset(14));
-        QVERIFY(log->apply_retention(log->log_end_offset())->segments >= 3);
+        QCOMPARE_GE(log->apply_retention(log->log_end_offset())->segments, 3);
         QCOMPARE(log->log_start_offset(), Offset(14));
         QCOMPARE(batches(*log, Offset(14)).size(), std::size_t{16});
         log->set_log_start_offset(Offset(3)); // It never moves back.
@@ -135,8 +135,7 @@ private slots:
         auto log = fixture_->open();
         QVERIFY(!log->max_timestamp(Offset(0))->has_value());
         const std::vector<std::int64_t> times{5, 9, 3, 9, 7, 2, 8, 1, 4, 6, 0};
-        for (const auto time : times)
-            QVERIFY(append(*log, batch_of(1, std::string(60, 'x'), start + time)).has_value());
+        for (const auto time : times) QVERIFY(append(*log, batch_of(1, std::string(60, 'x'), start + time)));
         for (std::size_t limit = 1; limit <= times.size(); ++limit) {
             const auto best =
                 std::max_element(times.begin(), times.begin() + static_cast<std::ptrdiff_t>(limit));

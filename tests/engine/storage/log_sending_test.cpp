@@ -1,5 +1,5 @@
-#include "platform/posix_disk.h"
 #include "log_rig.h"
+#include "platform/posix_disk.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -17,14 +17,14 @@ private slots:
         config.segment_bytes = 1 << 20;
         auto opened = storage::Log::open(disk_, clock_, fs::path(folder_->path().toStdString()) / "t-0",
                                          {"t", base::PartitionIndex(0)}, config, {});
-        QVERIFY(opened.has_value());
+        QVERIFY(opened);
         log_ = std::move(*opened);
         for (int i = 0; i < 300; ++i) {
             const std::string value(static_cast<std::size_t>(3000 + i * 37 % 9000), 'v');
             stage(*log_, batch_of(1 + i % 4, value, 1000 + i));
-            if (i % 7 == 0) QVERIFY(log_->write_staged().has_value());
+            if (i % 7 == 0) QVERIFY(log_->write_staged());
         }
-        QVERIFY(log_->write_staged().has_value());
+        QVERIFY(log_->write_staged());
     }
 
     void a_file_slice_holds_the_same_whole_batches_as_a_memory_read() {
@@ -33,12 +33,12 @@ private slots:
         for (std::int64_t from = 0; from < end.value; from += 11) {
             for (const std::size_t max_bytes : {100'000u, 200'000u, 1'048'576u, 5'000'000u}) {
                 const auto sent = log_->read(Offset(from), max_bytes, end, true, true);
-                QVERIFY(sent.has_value());
+                QVERIFY(sent);
                 const auto read = log_->read(Offset(from), 50'000'000, sent->next_offset, true);
-                QVERIFY(read.has_value());
+                QVERIFY(read);
                 QCOMPARE(read->next_offset, sent->next_offset);
-                QVERIFY(text(sent->data) == text(read->data));
-                QVERIFY(base::total_size(sent->data) <= max_bytes);
+                QCOMPARE(text(sent->data), text(read->data));
+                QCOMPARE_LE(base::total_size(sent->data), max_bytes);
                 for (const base::Buffer& part : sent->data) in_file = in_file || part.is_in_file();
             }
         }
@@ -48,11 +48,11 @@ private slots:
     void nothing_beyond_the_limit_offset_is_sent() {
         for (std::int64_t limit = 1; limit < log_->log_end_offset().value; limit += 13) {
             const auto sent = log_->read(Offset(0), 50'000'000, Offset(limit), true, true);
-            QVERIFY(sent.has_value());
-            QVERIFY(sent->next_offset.value <= limit);
+            QVERIFY(sent);
+            QCOMPARE_LE(sent->next_offset.value, limit);
             const auto read = log_->read(Offset(0), 50'000'000, Offset(limit), true);
             QCOMPARE(sent->next_offset, read->next_offset);
-            QVERIFY(text(sent->data) == text(read->data));
+            QCOMPARE(text(sent->data), text(read->data));
         }
     }
 
@@ -63,7 +63,9 @@ private slots:
             return log_->read(from, bytes, limit, true, sending).value().data.at(0);
         };
         const base::Buffer large = first_part(Offset(0), 300'000, last);
-        QVERIFY(large.is_in_file() && large.size() > 200'000 && first_part(last, 1, last + 1).is_in_file());
+        QVERIFY(large.is_in_file());
+        QCOMPARE_GT(large.size(), 200'000);
+        QVERIFY(first_part(last, 1, last + 1).is_in_file());
         for (const auto& copied :
              {first_part(Offset(0), 300'000, last, false), first_part(Offset(0), 1, last),
               first_part(Offset(0), 300'000, Offset(10))})

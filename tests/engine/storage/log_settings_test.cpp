@@ -26,8 +26,9 @@ private slots:
             rig.config.segment_jitter_ms = 400;
             after.insert(rolls_after(rig, partition));
         }
-        QVERIFY(after.size() > 10);
-        QVERIFY(*after.begin() > 600 && *after.rbegin() <= 1001);
+        QCOMPARE_GT(after.size(), 10);
+        QCOMPARE_GT(*after.begin(), 600);
+        QCOMPARE_LE(*after.rbegin(), 1001);
     }
 
     void index_interval_bytes_sets_the_distance_between_index_entries() {
@@ -35,10 +36,9 @@ private slots:
             fixture_.emplace();
             fixture_->config.index_interval_bytes = interval;
             auto log = fixture_->open();
-            for (int i = 0; i < 50; ++i)
-                QVERIFY(append(*log, batch_of(1, std::string(30, 'x'), 1000)).has_value());
+            for (int i = 0; i < 50; ++i) QVERIFY(append(*log, batch_of(1, std::string(30, 'x'), 1000)));
             const auto batch = log->size() / 50;
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
             const auto entries = fixture_->disk.content(fixture_->segment(0, ".index")).size() / 8;
             const auto between = static_cast<std::size_t>(interval) / batch + 1;
             QCOMPARE(entries, 49 / between);
@@ -51,12 +51,12 @@ private slots:
             fixture_->config.segment_bytes = 1000;
             fixture_->config.preallocate = whole;
             auto log = fixture_->open();
-            QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)).has_value());
+            QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)));
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(0)), std::uint64_t{whole ? 1000U : 0U});
-            QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)).has_value());
+            QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)));
             QCOMPARE(log->segment_count(), std::size_t{2});
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(1)), std::uint64_t{whole ? 1000U : 0U});
-            QVERIFY(log->close().has_value());
+            QVERIFY(log->close());
             const auto size = fixture_->disk.content(fixture_->segment(0)).size();
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(0)), std::uint64_t{whole ? size : 0U});
         }
@@ -65,20 +65,20 @@ private slots:
     void a_full_segment_has_no_preallocated_space_left_to_trim() {
         fixture_->config.segment_bytes = 4 << 20;
         auto log = fixture_->open();
-        for (int i = 0; i < 5; ++i)
-            QVERIFY(append(*log, batch_of(1, std::string(750'000, 'x'), 1000)).has_value());
+        for (int i = 0; i < 5; ++i) QVERIFY(append(*log, batch_of(1, std::string(750'000, 'x'), 1000)));
         const std::uint64_t reserved = fixture_->disk.reserved(fixture_->segment(0));
-        QVERIFY(reserved > 0 && reserved <= log->size());
+        QCOMPARE_GT(reserved, 0);
+        QCOMPARE_LE(reserved, log->size());
     }
 
     void flush_messages_syncs_the_log_after_that_many_records() {
         fixture_->config.flush_messages = 5;
         auto log = fixture_->open();
-        QVERIFY(append(*log, batch_of(4, "value", 1000)).has_value());
-        QVERIFY(log->flush_if_due().has_value());
+        QVERIFY(append(*log, batch_of(4, "value", 1000)));
+        QVERIFY(log->flush_if_due());
         QCOMPARE(log->recovery_point(), Offset(0));
-        QVERIFY(append(*log, batch_of(1, "value", 1000)).has_value());
-        QVERIFY(log->flush_if_due().has_value());
+        QVERIFY(append(*log, batch_of(1, "value", 1000)));
+        QVERIFY(log->flush_if_due());
         QCOMPARE(log->recovery_point(), Offset(5));
         log.reset();
         fixture_->disk.power_cut();
@@ -88,10 +88,10 @@ private slots:
     void a_failed_mandatory_flush_fails_the_log() {
         fixture_->config.flush_messages = 1;
         auto log = fixture_->open();
-        QVERIFY(append(*log, batch_of(1, "value", 1000)).has_value());
+        QVERIFY(append(*log, batch_of(1, "value", 1000)));
         fixture_->disk.fail_operation(1, "broken");
         QVERIFY(!log->flush_if_due().has_value());
-        QVERIFY(log->failure().has_value());
+        QVERIFY(log->failure());
     }
 
 private:

@@ -77,7 +77,8 @@ private slots:
         rig.log = std::move(*Log::open(faulty, rig.clock, rig.folder, rig.log->partition(), rig.config, {}));
         const bool offloaded = rig.fill().offload(6);
         rig.log.reset();
-        QVERIFY(offloaded && faulty.power_loss("/data"));
+        QVERIFY(offloaded);
+        QVERIFY(faulty.power_loss("/data"));
         rig.crash();
         QCOMPARE(rig.described(), TieredLog::intact(6, 6));
     }
@@ -174,7 +175,8 @@ private slots:
             const auto closed = *rig.log->tiering().closed_segments(Offset(3));
             QCOMPARE(closed.size(), 3U);
             QCOMPARE(closed[0].max_timestamp, 1003);
-            QVERIFY(closed[0].has_aborted_transactions && !closed[1].has_aborted_transactions);
+            QVERIFY(closed[0].has_aborted_transactions);
+            QVERIFY(!closed[1].has_aborted_transactions);
             QVERIFY(!rig.log->tiering().upload_job(Offset(8)));
         }
     }
@@ -184,7 +186,8 @@ private slots:
         const auto upload = rig.upload(0);
         const auto late = *rig.log->tiering().upload_job(Offset(2));
         QVERIFY(rig.offload(4));
-        QVERIFY(!late() && !rig.disk.exists(rig.segment(2)));
+        QVERIFY(!late());
+        QVERIFY(!rig.disk.exists(rig.segment(2)));
         std::vector<Byte> bytes(upload->size);
         QVERIFY(upload->read(bytes, 0));
         QCOMPARE(bytes, content);

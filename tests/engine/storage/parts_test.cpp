@@ -22,20 +22,20 @@ private slots:
         for (int i = 0; i < 6; ++i)
             index.add(2 * i + 1, static_cast<std::uint64_t>(60 * i), 60, 1000 + i, 100);
         const std::vector<base::Byte> offsets{0, 0, 0, 5, 0, 0, 0, 120, 0, 0, 0, 9, 0, 0, 0, 240};
-        QVERIFY(index.encode_offsets() == offsets);
+        QCOMPARE(index.encode_offsets(), offsets);
         const std::vector<base::Byte> times{0, 0, 0, 0, 0, 0, 3, 0xea, 0, 0, 0, 5,   //
                                             0, 0, 0, 0, 0, 0, 3, 0xec, 0, 0, 0, 9,   //
                                             0, 0, 0, 0, 0, 0, 3, 0xed, 0, 0, 0, 11}; // the closing entry
-        QVERIFY(index.encode_times() == times);
+        QCOMPARE(index.encode_times(), times);
         QCOMPARE(index.position_before(0), std::uint64_t{0});
         QCOMPARE(index.position_before(5), std::uint64_t{120});
         QCOMPARE(index.position_before(100), std::uint64_t{240});
         QCOMPARE(index.position_before_time(1002), std::uint64_t{0});
         QCOMPARE(index.position_before_time(1003), std::uint64_t{120});
         const auto decoded = SegmentIndex::decode(offsets, times, 360);
-        QVERIFY(decoded.has_value());
-        QVERIFY(decoded->encode_offsets() == offsets);
-        QVERIFY(decoded->encode_times() == times);
+        QVERIFY(decoded);
+        QCOMPARE(decoded->encode_offsets(), offsets);
+        QCOMPARE(decoded->encode_times(), times);
         QCOMPARE(decoded->largest_timestamp(), 1005);
         QVERIFY(!SegmentIndex::decode(offsets, times, 200).has_value()); // Points beyond the end.
         QVERIFY(!SegmentIndex::decode(base::Bytes(offsets).first(7), times, 360).has_value());
@@ -47,7 +47,7 @@ private slots:
     void a_checkpoint_includes_empty_partitions() {
         const PartitionOffsets offsets{{{"orders", base::PartitionIndex(0)}, Offset(0)},
                                        {{"orders", base::PartitionIndex(1)}, Offset(7)}};
-        QVERIFY(decode_offsets(encode_offsets(offsets)) == offsets);
+        QCOMPARE(decode_offsets(encode_offsets(offsets)), offsets);
         QVERIFY(!decode_offsets("0\n1\norders 0 -1\n"));
     }
 
@@ -73,13 +73,13 @@ private slots:
         for (std::int32_t offset = 0; offset <= last; ++offset) {
             const auto holds =
                 std::find_if(all.begin(), all.end(), [&](const Batch& b) { return b.last >= offset; });
-            QVERIFY(index.position_before(offset) <= holds->position);
-            QVERIFY(holds->position - index.position_before(offset) < 2000);
+            QCOMPARE_LE(index.position_before(offset), holds->position);
+            QCOMPARE_LT(holds->position - index.position_before(offset), 2000);
         }
         for (std::int64_t time = 0; time < 1000; ++time) {
             const auto first =
                 std::find_if(all.begin(), all.end(), [&](const Batch& b) { return b.timestamp >= time; });
-            if (first != all.end()) QVERIFY(index.position_before_time(time) <= first->position);
+            if (first != all.end()) QCOMPARE_LE(index.position_before_time(time), first->position);
         }
     }
 
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(cache.end_of(LeaderEpoch(8), Offset(30)).end, Offset(-1));
         QCOMPARE(cache.end_of(base::no_epoch, Offset(30)).end, Offset(-1));
         QCOMPARE(cache.encode(), std::string("0\n2\n2 10\n7 20\n"));
-        QVERIFY(EpochCache::decode(cache.encode())->entries() == cache.entries());
+        QCOMPARE(EpochCache::decode(cache.encode())->entries(), cache.entries());
         QVERIFY(cache.truncate_from_start(Offset(15)));
         QCOMPARE(cache.entries().front().start, Offset(15));
         QVERIFY(cache.truncate_from_end(Offset(20)));
@@ -125,10 +125,10 @@ private slots:
         QCOMPARE(b.read(Offset(2), Offset(6), 12000, false, out), Offset(4));
         QCOMPARE(out.size(), std::size_t{2});
         b.clear();
-        QVERIFY(cache->bytes() <= 2 * (5000 + 128));
+        QCOMPARE_LE(cache->bytes(), 2 * (5000 + 128));
         for (int i = 5; i < 100000; ++i) a.add(Offset(i), Offset(i + 1), batch);
         QVERIFY(a.holds(Offset(99999)));
-        QVERIFY(cache->bytes() <= 10 * (5000 + 128));
+        QCOMPARE_LE(cache->bytes(), 10 * (5000 + 128));
     }
 
     void a_repeatedly_cleared_lane_does_not_evict_other_lanes() {
@@ -144,7 +144,7 @@ private slots:
         QVERIFY(oldest.holds(Offset(0)));
         for (int i = 1; i < 100; ++i) oldest.add(Offset(i), Offset(i + 1), batch);
         QVERIFY(oldest.holds(Offset(99)));
-        QVERIFY(cache->bytes() <= 10 * (5000 + 128));
+        QCOMPARE_LE(cache->bytes(), 10 * (5000 + 128));
     }
 
     void a_lane_is_limited_in_size_and_stays_contiguous() {

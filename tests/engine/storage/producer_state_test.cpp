@@ -78,7 +78,7 @@ private slots:
         ProducerState state;
         records::BatchHeader plain;
         state.record(plain, 0);
-        QVERIFY(state.empty());
+        VERIFY_EMPTY(state);
         QCOMPARE(verdict(state, plain), "accepted");
     }
 
@@ -126,7 +126,7 @@ private slots:
                          }()),
                  "accepted"); // A marker does not use a sequence number.
         state.expire(1100, 100);
-        QVERIFY(state.empty());
+        VERIFY_EMPTY(state);
     }
 
     void a_snapshot_keeps_the_last_five_batches_of_each_producer() {
@@ -140,12 +140,12 @@ private slots:
         QCOMPARE(bytes.size(), std::size_t{10 + 6 * 46});
         QCOMPARE(base::load_be<std::int32_t>(&bytes[10 + 4 * 46 + 10]), 69); // Kafka uses the last entry.
         const auto decoded = ProducerState::decode_snapshot(bytes, 0);
-        QVERIFY(decoded.has_value());
+        QVERIFY(decoded);
         QCOMPARE(verdict(*decoded, batch(0, 3, 20, 10)), "duplicate of 20");
         QCOMPARE(verdict(*decoded, batch(0, 3, 60, 10)), "duplicate of 60");
         QCOMPARE(verdict(*decoded, batch(0, 3, 70, 10)), "accepted");
         QCOMPARE(decoded->first_unstable_offset().value(), Offset(70));
-        QVERIFY(decoded->encode_snapshot() == bytes);
+        QCOMPARE(decoded->encode_snapshot(), bytes);
     }
 
     void a_duplicate_must_match_both_ends_of_a_batch() {

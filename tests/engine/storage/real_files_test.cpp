@@ -40,10 +40,10 @@ private slots:
             fs::permissions(folder, fs::perms(mode));
         }
         QVERIFY(platform::write_private_file(real.file, ""));
-        QVERIFY(fails_with(platform::make_private_folder(real.file), "cannot be made"));
-        QVERIFY(fails_with(platform::make_private_folder(real.missing), "cannot be made"));
+        VERIFY_FAILS_WITH(platform::make_private_folder(real.file), "cannot be made");
+        VERIFY_FAILS_WITH(platform::make_private_folder(real.missing), "cannot be made");
         fs::create_symlink(real.missing, real.root / "link");
-        QVERIFY(fails_with(platform::make_private_folder(real.root / "link"), "cannot be read"));
+        VERIFY_FAILS_WITH(platform::make_private_folder(real.root / "link"), "cannot be read");
     }
     void only_a_folder_that_is_not_shared_is_restricted_to_its_owner() {
         RealFolder real;
@@ -70,20 +70,21 @@ private slots:
         QVERIFY(platform::write_private_file(real.file, largest));
         QCOMPARE(mode_of(real.file), 0600);
         errno = EINTR; // A stale value must not cause a retry.
-        QVERIFY(platform::read_private_file(real.file).value() == largest);
+        QCOMPARE(platform::read_private_file(real.file).value(), largest);
         for (const int mode : {0640, 0604}) {
             fs::permissions(real.file, fs::perms(mode));
-            QVERIFY(fails_with(platform::read_private_file(real.file), "chmod 600"));
+            VERIFY_FAILS_WITH(platform::read_private_file(real.file), "chmod 600");
         }
-        QVERIFY(platform::write_private_file(real.file, largest + 'k') && !platform::read_private_file(real.file));
-        QVERIFY(fails_with(platform::read_private_file(real.missing), "No such file"));
-        QVERIFY(fails_with(platform::read_private_file(real.root), "Is a directory"));
+        QVERIFY(platform::write_private_file(real.file, largest + 'k'));
+        QVERIFY(!platform::read_private_file(real.file));
+        VERIFY_FAILS_WITH(platform::read_private_file(real.missing), "No such file");
+        VERIFY_FAILS_WITH(platform::read_private_file(real.root), "Is a directory");
     }
     void a_failed_write_keeps_the_old_private_file() {
         RealFolder real;
-        QVERIFY(fails_with(platform::write_private_file(real.missing, "new"), "No such file"));
-        QVERIFY(platform::make_private_folder(real.root / "folder") &&
-                !platform::write_private_file(real.root / "folder", "new"));
+        VERIFY_FAILS_WITH(platform::write_private_file(real.missing, "new"), "No such file");
+        QVERIFY(platform::make_private_folder(real.root / "folder"));
+        QVERIFY(!platform::write_private_file(real.root / "folder", "new"));
         QVERIFY(platform::write_private_file(real.file, "old"));
         rlimit limit{};
         ::getrlimit(RLIMIT_FSIZE, &limit);
@@ -93,7 +94,7 @@ private slots:
         const auto written = platform::write_private_file(real.file, "new");
         ::setrlimit(RLIMIT_FSIZE, &limit);
         std::signal(SIGXFSZ, handler);
-        QVERIFY(fails_with(written, "File too large"));
+        VERIFY_FAILS_WITH(written, "File too large");
         QCOMPARE(platform::read_private_file(real.file).value(), "old");
     }
     void descriptor_0_is_usable_and_is_closed_again() {
@@ -101,13 +102,15 @@ private slots:
         const platform::Descriptor input(::dup(0));
         const auto restore = qScopeGuard([&] { ::dup2(input.get(), 0); });
         ::close(0); // A service may be started without standard input.
-        QVERIFY(platform::write_private_file(real.file, "x") && platform::read_private_file(real.file) &&
-                read_file(real.disk, real.file));
-        QVERIFY(real.disk.sync_folder(real.root) && real.disk.lock(real.file));
+        QVERIFY(platform::write_private_file(real.file, "x"));
+        QVERIFY(platform::read_private_file(real.file));
+        QVERIFY(read_file(real.disk, real.file));
+        QVERIFY(real.disk.sync_folder(real.root));
+        QVERIFY(real.disk.lock(real.file));
         {
             errno = EINTR;
             const platform::DirectoryLock lock(real.root);
-            QVERIFY(fails_with(real.disk.lock(real.root / ".turn"), "in use"));
+            VERIFY_FAILS_WITH(real.disk.lock(real.root / ".turn"), "in use");
         }
         QCOMPARE(::fcntl(0, F_GETFD), -1);
     }
@@ -116,7 +119,7 @@ private slots:
         const int next_descriptor = platform::Descriptor(::dup(2)).get();
         auto lock = real.disk.lock(real.file).value();
         const platform::Descriptor inherited(::dup(next_descriptor));
-        QVERIFY(inherited.get() >= 0);
+        QCOMPARE_GE(inherited.get(), 0);
         lock.reset();
         QVERIFY(real.disk.lock(real.file));
     }
@@ -124,7 +127,7 @@ private slots:
         RealFolder real;
         const auto file = real.disk.open(real.file, OpenMode::create).value();
         QCOMPARE(::lockf(file->descriptor(), F_TLOCK, 0), 0);
-        QVERIFY(fails_with(real.disk.lock(real.file), "in use"));
+        VERIFY_FAILS_WITH(real.disk.lock(real.file), "in use");
     }
     void failed_system_calls_are_reported_with_their_cause() {
         RealFolder real;
@@ -134,17 +137,20 @@ private slots:
               disk.sync_folder(real.missing), disk.sync_all(real.missing),
               status_of(disk.space(real.missing)), status_of(disk.lock(real.missing)),
               status_of(disk.open(real.file, OpenMode::read_write))})
-            QVERIFY(fails_with(result, "No such file"));
+            VERIFY_FAILS_WITH(result, "No such file");
         const auto file = platform::adopt_file(platform::Descriptor(-1), real.file);
         Byte bytes[1] = {};
         const Bytes part(bytes);
         for (const Result<>& result : {file->pwritev({&part, 1}, 0), status_of(file->pread(bytes, 0)),
                                        file->fdatasync(), file->truncate(0), status_of(file->size())})
-            QVERIFY(fails_with(result, "Bad file descriptor"));
+            VERIFY_FAILS_WITH(result, "Bad file descriptor");
         QVERIFY(write_new_file(disk, real.file, part));
-        QVERIFY(!disk.remove(real.root) && !disk.make_folder(real.file) && disk.remove(real.missing));
+        QVERIFY(!disk.remove(real.root));
+        QVERIFY(!disk.make_folder(real.file));
+        QVERIFY(disk.remove(real.missing));
         QVERIFY(disk.sync_folder("/proc")); // This file system cannot sync a directory.
-        QVERIFY(disk.make_folder(real.missing) && disk.space(real.missing));
+        QVERIFY(disk.make_folder(real.missing));
+        QVERIFY(disk.space(real.missing));
         QCOMPARE(mode_of(real.missing), 0700);
     }
     void a_write_takes_any_number_of_parts_and_a_read_ends_with_the_file() {
@@ -155,7 +161,8 @@ private slots:
         errno = EINTR; // A stale value must not cause a retry.
         QVERIFY(file->pwritev(parts, 0));
         QCOMPARE(file->pread(bytes, 1).value(), 1199U);
-        QVERIFY(read_file(real.disk, real.file, 1200) && !read_file(real.disk, real.file, 1199));
+        QVERIFY(read_file(real.disk, real.file, 1200));
+        QVERIFY(!read_file(real.disk, real.file, 1199));
         QVERIFY(write_new_file(real.disk, real.file, {}));
         QCOMPARE(file->size().value(), 0U);
     }

@@ -50,16 +50,19 @@ private slots:
             return std::vector<Byte>();
         });
         job.run();
-        QVERIFY(!job.result() && rig.disk.files().empty());
+        QVERIFY(!job.result());
+        VERIFY_EMPTY(rig.disk.files());
     }
     void local_retention_runs_one_job_which_ends_with_the_log() {
         TieredLog rig;
         const auto upload = rig.fill().log->tiering().upload_job(Offset(0)).value();
         const auto job = rig.begin_offload(2).value();
         rig.log->tiering().cancel_restart();
-        QVERIFY(!rig.begin_offload(4).value() && !job->cancelled());
+        QVERIFY(!rig.begin_offload(4).value());
+        QVERIFY(!job->cancelled());
         rig.log.reset();
-        QVERIFY(job->cancelled() && !upload());
+        QVERIFY(job->cancelled());
+        QVERIFY(!upload());
         QVERIFY(!TieredLog(false).fill().offload(4));
     }
     void the_active_segment_rolls_only_if_it_expired_and_all_others_are_copied() {
@@ -69,7 +72,8 @@ private slots:
             rig.config.local_retention_bytes = bytes;
             rig.log->set_config(rig.config);
             QVERIFY(rig.complete(rig.log->tiering().begin_local_retention(Offset(5))));
-            QVERIFY(rig.log->apply_retention(Offset(5)) && rig.log->has_remote_part());
+            QVERIFY(rig.log->apply_retention(Offset(5)));
+            QVERIFY(rig.log->has_remote_part());
             QCOMPARE(offsets_of_files(rig.disk, ".log"), copied == 4 ? "4 5" : "2 4");
         }
     }
@@ -79,18 +83,22 @@ private slots:
         negative.log_start = Offset(-1);
         no_epochs.epochs.clear();
         LogTiering& tiering = rig.fill(2).log->tiering();
-        QVERIFY(!tiering.begin_restart(negative) && !tiering.begin_restart(no_epochs));
-        QVERIFY(rig.complete(tiering.begin_restart(TieredLog::state_at(7))) && rig.log->close());
+        QVERIFY(!tiering.begin_restart(negative));
+        QVERIFY(!tiering.begin_restart(no_epochs));
+        QVERIFY(rig.complete(tiering.begin_restart(TieredLog::state_at(7))));
+        QVERIFY(rig.log->close());
         QCOMPARE(base::as_text(rig.disk.content(rig.folder / "leader-epoch-checkpoint")),
                  "0\n3\n0 0\n1 3\n2 6\n");
     }
     void the_local_epoch_checkpoint_is_trusted_only_from_the_local_start_on() {
         for (const char* text : {"0\n1\n2 6\n", "0\n2\n2 4\n3 6\n"}) {
             TieredLog rig;
-            QVERIFY(rig.fill().offload(6) && rig.log->close());
+            QVERIFY(rig.fill().offload(6));
+            QVERIFY(rig.log->close());
             put_text(rig.disk, rig.folder / "leader-epoch-checkpoint", text);
             const auto log = rig.open_clean();
-            QVERIFY(log->epoch_of(Offset(5)).value == 1 && log->epoch_of(Offset(6)).value > 1);
+            QCOMPARE(log->epoch_of(Offset(5)).value, 1);
+            QCOMPARE_GT(log->epoch_of(Offset(6)).value, 1);
         }
     }
     void a_start_syncs_the_checkpoint_before_it_removes_offloaded_segments() {
@@ -100,7 +108,9 @@ private slots:
         const path checkpoint = rig.folder / tier_checkpoint_file;
         QVERIFY(write_new_file(rig.disk, checkpoint, TieredLog::state_at(4).encode()));
         rig.disk.fail_operation(4); // After the listing, and the open and read of the checkpoint.
-        QVERIFY(!rig.open() && rig.disk.exists(rig.segment(0)) && rig.open());
+        QVERIFY(!rig.open());
+        QVERIFY(rig.disk.exists(rig.segment(0)));
+        QVERIFY(rig.open());
         rig.disk.power_cut();
         QVERIFY(rig.disk.exists(checkpoint));
     }
@@ -131,7 +141,8 @@ private slots:
         TieredLog rig;
         rig.fill().begin_offload(2).value()->run();
         rig.disk.fail_operation(1, "injected", true);
-        QVERIFY(!rig.log->tiering().finish() && rig.log->failure());
+        QVERIFY(!rig.log->tiering().finish());
+        QVERIFY(rig.log->failure());
     }
 };
 

@@ -230,7 +230,8 @@ private slots:
         write_history(*log);
         log->set_log_start_offset(Offset(10));
         const auto deleted = log->apply_retention(Offset(15));
-        QVERIFY(deleted && deleted->segments > 0);
+        QVERIFY(deleted);
+        QCOMPARE_GT(deleted->segments, 0);
         QCOMPARE(aborted(*log), "9:7-14");
     }
 };

@@ -41,7 +41,8 @@ private slots:
                 log->set_config(rig.config);
                 QVERIFY(append(*log, batch_of(1, std::string(5000, 'x'), time)));
             }
-            QVERIFY(log->close() && rig.disk.remove(rig.segment(0, ".index")));
+            QVERIFY(log->close());
+            QVERIFY(rig.disk.remove(rig.segment(0, ".index")));
             log = rig.open_clean();
             rig.disk.fail_operation(n);
             (void)log->apply_retention(Offset(3));
@@ -58,7 +59,7 @@ private slots:
         QVERIFY(append(**(*dir)->open_log(name, base::Uuid::random(rng), {}), batch_of(1, "x", 1)));
         rig.disk.fail_operation(1, "too many open files");
         const auto log = (*dir)->open_log(name, base::Uuid::random(rng), {});
-        QVERIFY(!log || (*log)->log_end_offset() == Offset(0));
+        if (log) QCOMPARE((*log)->log_end_offset(), Offset(0));
     }
 
     void an_unreadable_checkpoint_is_not_taken_for_an_empty_one() {

@@ -103,7 +103,7 @@ private slots:
         p.state.policy.retention_bytes = 0;
         p.run(1h);
         QCOMPARE(p.store.size(), 1U);
-        QVERIFY(p.store.contains(later.id));
+        VERIFY_CONTAINS(p.store, later.id);
     }
 
     void a_topic_of_another_copy_of_the_cluster_is_kept() {

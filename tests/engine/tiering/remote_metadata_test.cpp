@@ -40,7 +40,7 @@ private slots:
         for (const auto& [record, hex] : cases) {
             const auto bytes = encode(record);
             QCOMPARE(QByteArray::fromStdString(std::string(base::as_text(bytes))).toHex().toStdString(), hex);
-            QVERIFY(decode(bytes).value() == record);
+            QCOMPARE(decode(bytes).value(), record);
             for (std::size_t size = 0; size < bytes.size(); ++size) QVERIFY(!decode({bytes.data(), size}));
         }
         std::int32_t partition = 0;
@@ -66,12 +66,12 @@ private slots:
 
     void an_id_gives_its_origin_only_for_its_partition() {
         SegmentMetadata segment = sample();
-        QVERIFY(origin_of(segment) == SegmentOrigin());
+        QCOMPARE(origin_of(segment), SegmentOrigin());
         const SegmentOrigin origin{LeaderEpoch(INT32_MAX), Offset(5'000'000'000)};
         segment.id = make_segment_id(orders, origin, 7);
-        QVERIFY(origin_of(segment) == origin);
+        QCOMPARE(origin_of(segment), origin);
         ++segment.partition.partition;
-        QVERIFY(origin_of(segment) == SegmentOrigin());
+        QCOMPARE(origin_of(segment), SegmentOrigin());
     }
 
     void misplaced_and_outdated_records_change_nothing() {
@@ -106,7 +106,8 @@ private slots:
         QCOMPARE(p.refreshed().size(), 400);
         QCOMPARE(p.view.deletable_below(), Offset(30));
         QCOMPARE(p.view.highest_offset(), Offset(49));
-        QVERIFY(!p.view.find(Offset(30)) && !p.view.gap(Offset(30)));
+        QVERIFY(!p.view.find(Offset(30)));
+        QVERIFY(!p.view.gap(Offset(30)));
         QCOMPARE(p.view.gap(Offset(50)).value().end, Offset(40));
         const SegmentMetadata filler = p.copied(25, 45);
         QCOMPARE(p.refreshed().deletable_below(), Offset(50));
@@ -123,7 +124,8 @@ private slots:
         QCOMPARE(p.refreshed().deletable_below(), Offset(20));
         p.state.lineage.epochs.push_back(epoch_from(1, 12));
         QCOMPARE(p.refreshed().deletable_below(), Offset(12));
-        QVERIFY(p.log().find(LeaderEpoch(0), Offset(19)) && !p.log().find(LeaderEpoch(1), Offset(19)));
+        QVERIFY(p.log().find(LeaderEpoch(0), Offset(19)));
+        QVERIFY(!p.log().find(LeaderEpoch(1), Offset(19)));
     }
 
     /// This would exceed the test's timeout if each refresh visited all segments.

@@ -157,7 +157,7 @@ private slots:
         const Token writing = copy.request_begin(copy.me);
         copy.move();
         COMPARE_TEXT(copy.response(writing), "NOT_COORDINATOR");
-        QVERIFY(copy.unwritten.empty());
+        VERIFY_EMPTY(copy.unwritten);
     }
     void a_failed_abort_after_a_timeout_is_retried_after_a_delay() {
         TransactionalAppFixture copy;
@@ -166,11 +166,11 @@ private slots:
         copy.set_log_commits(false);
         copy.advance(60s);
         copy.fail_pending_appends();
-        QVERIFY(copy.core->next_deadline() > copy.now.clock);
+        QCOMPARE_GT(copy.core->next_deadline(), copy.now.clock);
         copy.set_log_commits(true);
         copy.advance(1s);
         COMPARE_TEXT(copy.abort(2), "NONE 101/0");
-        for (const auto& record : copy.log) QVERIFY(decode_value(*record.value)->producer_epoch >= 0);
+        for (const auto& record : copy.log) QCOMPARE_GE(decode_value(*record.value)->producer_epoch, 0);
     }
 };
 

@@ -3,6 +3,7 @@
 // and when markers are written.
 
 #include "kafka/transactions/coordinator.h"
+#include "support/checks.h"
 
 #include <fmt/format.h>
 #include <map>

@@ -17,7 +17,7 @@ private slots:
             QVERIFY(!core.replay(key, base::Bytes(value).first(size)));
         QVERIFY(core.replay(std::vector<base::Byte>{0, 9}, base::Bytes()));
         value[1] = 9;
-        QVERIFY(core.replay(key, value).error().detail.ends_with("record version 9"));
+        VERIFY_ENDS_WITH(core.replay(key, value).error().detail, "record version 9");
         QVERIFY(!core.find("copy"));
     }
     void only_kafkas_states_are_decoded() {
@@ -26,7 +26,10 @@ private slots:
             if (written.state != State::empty) written.partitions = {{"a", 0}, {"a", 1}, {"b", 0}};
             const auto read = decode_value(encode_value(written));
             QCOMPARE(read.has_value(), number >= 0 && number < 8);
-            if (read) QVERIFY(*read == written && state_named(name(written.state)) == written.state);
+            if (read) {
+                QCOMPARE(*read, written);
+                QCOMPARE(state_named(name(written.state)), written.state);
+            }
         }
         QVERIFY(!state_named("ongoing"));
     }

@@ -25,25 +25,25 @@ private slots:
             const wire::MetadataRequest sent;
             const auto parsed =
                 wire::parse_request(flatten(wire::encode_request(77, "client", sent, version)));
-            QVERIFY(parsed.has_value());
+            QVERIFY(parsed);
             QVERIFY(parsed->known);
             QCOMPARE(parsed->header.request_api_key, std::int16_t{3});
             QCOMPARE(parsed->header.request_api_version, version);
             QCOMPARE(parsed->header.correlation_id, 77);
-            QVERIFY(parsed->header.client_id == "client");
+            QCOMPARE(parsed->header.client_id, "client");
             wire::MetadataRequest received;
-            QVERIFY(wire::decode(parsed->body, version, received).has_value());
+            QVERIFY(wire::decode(parsed->body, version, received));
         }
     }
     void the_client_id_may_be_null() {
         const auto parsed =
             wire::parse_request(flatten(wire::encode_request(1, std::nullopt, wire::MetadataRequest(), 12)));
-        QVERIFY(parsed.has_value());
+        QVERIFY(parsed);
         QVERIFY(!parsed->header.client_id.has_value());
     }
     void an_unknown_api_still_has_key_version_and_correlation_id() {
         const auto parsed = wire::parse_request(base::Buffer::of({3, 231, 0, 5, 0, 0, 0, 9, 1, 2, 3}));
-        QVERIFY(parsed.has_value());
+        QVERIFY(parsed);
         QVERIFY(!parsed->known);
         QCOMPARE(parsed->header.request_api_key, std::int16_t{999});
         QCOMPARE(parsed->header.request_api_version, std::int16_t{5});
@@ -52,9 +52,9 @@ private slots:
     void an_api_versions_request_of_an_unknown_version_still_has_its_client_id() {
         const auto parsed =
             wire::parse_request(base::Buffer::of({0, 18, 0, 9, 0, 0, 0, 9, 0, 1, 'c', 0, 1, 2, 3}));
-        QVERIFY(parsed.has_value());
+        QVERIFY(parsed);
         QVERIFY(!parsed->known);
-        QVERIFY(parsed->header.client_id == "c");
+        QCOMPARE(parsed->header.client_id, "c");
     }
     void a_frame_that_is_too_short_for_its_header_is_refused() {
         const auto whole = support::flat(wire::encode_request(1, "client", wire::MetadataRequest(), 12));
@@ -62,7 +62,7 @@ private slots:
         for (std::size_t n = 0; n < header; ++n) {
             QVERIFY(wire::parse_request(base::Buffer::copy_of(base::Bytes(whole).first(n))).has_error());
         }
-        QVERIFY(wire::parse_request(base::Buffer::copy_of(base::Bytes(whole).first(header))).has_value());
+        QVERIFY(wire::parse_request(base::Buffer::copy_of(base::Bytes(whole).first(header))));
     }
     void responses_have_tags_in_flexible_versions() {
         const auto old = support::flat(wire::encode_response(258, wire::MetadataResponse(), 8));
@@ -76,14 +76,14 @@ private slots:
         const auto bytes = support::flat(wire::encode_response(1, wire::ApiVersionsResponse(), 4));
         const auto parsed = wire::parse_response(base::Buffer::of(bytes), wire::ApiVersionsResponse::api, 4);
         wire::ApiVersionsResponse received;
-        QVERIFY(wire::decode(parsed->body, 4, received).has_value());
+        QVERIFY(wire::decode(parsed->body, 4, received));
         QCOMPARE(parsed->body.size(), bytes.size() - 4);
     }
     void the_api_table_agrees_with_the_message_types() {
         for (const wire::MessageType& type : wire::message_types()) {
             if (type.kind == wire::MessageKind::data) continue;
             const wire::ApiInfo* info = wire::api_info(type.api->key);
-            QVERIFY(info != nullptr);
+            QCOMPARE_NE(info, nullptr);
             const bool request = type.kind == wire::MessageKind::request;
             QCOMPARE(std::string(type.name), std::string(info->name) + (request ? "Request" : "Response"));
             QCOMPARE(type.api->versions.min, info->api.versions.min);
@@ -94,7 +94,7 @@ private slots:
     }
     void removed_zookeeper_apis_and_unassigned_keys_are_unknown() {
         for (const int key : {-1, 4, 5, 6, 7, 93, 1000}) {
-            QVERIFY(wire::api_info(static_cast<std::int16_t>(key)) == nullptr);
+            QCOMPARE(wire::api_info(static_cast<std::int16_t>(key)), nullptr);
         }
         QCOMPARE(std::string(wire::api_name(1)), std::string("Fetch"));
     }

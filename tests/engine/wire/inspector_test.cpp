@@ -27,12 +27,12 @@ private slots:
         const wire::Inspection inspection = wire::inspect(body, 3, request);
         QVERIFY(!inspection.error.has_value());
         const wire::Field* acks = child(inspection.root, "acks");
-        QVERIFY(acks != nullptr);
+        QCOMPARE_NE(acks, nullptr);
         QCOMPARE(acks->begin, std::size_t{4});
         QCOMPARE(acks->end, std::size_t{6});
         QCOMPARE(acks->value, std::string("-1"));
-        QVERIFY(acks->kind == wire::FieldKind::number);
-        QVERIFY(std::string_view(acks->about).find("in-sync") != std::string_view::npos);
+        QCOMPARE(acks->kind, wire::FieldKind::number);
+        VERIFY_CONTAINS(std::string_view(acks->about), "in-sync");
         const wire::Field* id = child(inspection.root, "transactional_id");
         QCOMPARE(id->begin, std::size_t{0});
         QCOMPARE(id->end, std::size_t{4});
@@ -60,15 +60,15 @@ private slots:
         const auto body = base::Buffer::of({0, 0, 1, 0, 0, 0, 9, 1, 1, 5, 2, 7, 7});
         const wire::Inspection inspection = wire::inspect(body, 9, request);
         const wire::Field* tag = child(inspection.root, "tag 5");
-        QVERIFY(tag != nullptr);
-        QVERIFY(tag->kind == wire::FieldKind::unknown_tag);
+        QCOMPARE_NE(tag, nullptr);
+        QCOMPARE(tag->kind, wire::FieldKind::unknown_tag);
         QCOMPARE(tag->begin, std::size_t{11});
         QCOMPARE(tag->end, std::size_t{13});
     }
     void a_malformed_body_is_shown_up_to_the_error() {
         wire::ProduceRequest request;
         const wire::Inspection inspection = wire::inspect(base::Buffer::of({0, 0, 1, 0, 0}), 9, request);
-        QVERIFY(inspection.error.has_value());
+        QVERIFY(inspection.error);
         QCOMPARE(child(inspection.root, "acks")->value, std::string("1"));
     }
     void the_number_of_inspected_fields_is_limited() {
@@ -77,7 +77,7 @@ private slots:
         wire::MetadataRequest request;
         const wire::Inspection inspection = wire::inspect(base::Buffer::of(body), 1, request);
         QVERIFY(inspection.shortened);
-        QVERIFY(child(inspection.root, "topics")->children.size() <= wire::max_inspected_fields);
+        QCOMPARE_LE(child(inspection.root, "topics")->children.size(), wire::max_inspected_fields);
     }
 };
 

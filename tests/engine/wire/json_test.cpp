@@ -42,7 +42,7 @@ private slots:
         wire::ProduceRequest request;
         request.transactional_id = std::string("a\"b\\c\n\0d\xff \xf0\x9f\x90\x9f", 14);
         const auto parsed = support::parse_json(wire::to_json(request, 3));
-        QVERIFY(parsed.has_value());
+        QVERIFY(parsed);
         QCOMPARE(*parsed->object()->at("transactionalId").text(),
                  std::string("a\"b\\c\n\0d\xef\xbf\xbd \xf0\x9f\x90\x9f", 16));
     }
@@ -50,8 +50,7 @@ private slots:
         wire::FetchResponse response;
         auto& partition = response.responses.emplace_back().partitions.emplace_back();
         partition.high_watermark = std::numeric_limits<std::int64_t>::max();
-        QVERIFY(wire::to_json(response, 4).find("\"highWatermark\":9223372036854775807") !=
-                std::string::npos);
+        VERIFY_CONTAINS(wire::to_json(response, 4), "\"highWatermark\":9223372036854775807");
         QCOMPARE(base::json_number_text(0.1), std::string("0.1"));
         QCOMPARE(base::json_number_text(std::numeric_limits<double>::infinity()), std::string("\"inf\""));
     }
@@ -59,9 +58,8 @@ private slots:
         wire::ProduceRequest request;
         auto& partition = request.topic_data.emplace_back().partition_data.emplace_back();
         partition.records = wire::Records::of(base::Buffer::copy_of(base::as_bytes("foo")));
-        QVERIFY(wire::to_json(request, 9).find("\"records\":\"\"") != std::string::npos);
-        QVERIFY(wire::to_json(request, 9, wire::RecordsAs::base64).find("\"records\":\"Zm9v\"") !=
-                std::string::npos);
+        VERIFY_CONTAINS(wire::to_json(request, 9), "\"records\":\"\"");
+        VERIFY_CONTAINS(wire::to_json(request, 9, wire::RecordsAs::base64), "\"records\":\"Zm9v\"");
     }
     void the_comparison_finds_every_kind_of_difference() {
         QCOMPARE(difference(R"({"a":[1,{"b":null}],"c":"x"})", R"({"c":"x","a":[1,{"b":null}]})"),
@@ -87,12 +85,12 @@ private slots:
                  std::string("topics[0].nam: no such field in version 12"));
         QVERIFY(!support::fill_from_json(request, 3, R"({"allowAutoTopicCreation":true})").empty());
         QCOMPARE(support::fill_from_json(request, 12, R"({"topics":[{"name":"x"}]})"), std::string());
-        QVERIFY(request.topics->at(0).name == "x");
+        QCOMPARE(request.topics->at(0).name, "x");
     }
     void a_number_that_does_not_fit_is_refused() {
         wire::FetchRequest request;
         QVERIFY(!support::fill_from_json(request, 4, R"({"isolationLevel":128})").empty());
-        QVERIFY(support::fill_from_json(request, 4, R"({"isolationLevel":-128})").empty());
+        VERIFY_EMPTY(support::fill_from_json(request, 4, R"({"isolationLevel":-128})"));
         QCOMPARE(int{request.isolation_level}, -128);
     }
 };

@@ -66,8 +66,8 @@ private slots:
                 const auto received = type.make();
                 const auto decoded = wire::decode(cut, version, *received);
                 QVERIFY2(decoded.has_error(), fmt::format("{} cut at {}", what, n).c_str());
-                QVERIFY(decoded.error().code == kafka::ErrorCode::invalid_request);
-                QVERIFY(wire::inspect(cut, version, *type.make()).error.has_value());
+                QCOMPARE(decoded.error().code, kafka::ErrorCode::invalid_request);
+                QVERIFY(wire::inspect(cut, version, *type.make()).error);
             }
         });
     }
@@ -106,7 +106,7 @@ private slots:
         for (const wire::MessageType& type : wire::message_types()) {
             const auto beyond = static_cast<std::int16_t>(type.api->versions.max + 1);
             const auto decoded = wire::decode(base::Buffer::of({0, 0, 0, 0}), beyond, *type.make());
-            QVERIFY(decoded.error().code == kafka::ErrorCode::unsupported_version);
+            QCOMPARE(decoded.error().code, kafka::ErrorCode::unsupported_version);
         }
     }
 };

@@ -80,7 +80,7 @@ void VectorsTest::null_assignment_epochs_are_read_as_absent() {
         for (std::size_t at; (at = v.json.find(null_epochs)) != std::string::npos;)
             v.json.erase(at, null_epochs.size());
         const auto message = make(v);
-        QVERIFY(wire::decode(base::Buffer::of(v.bytes), v.version, *message).has_value());
+        QVERIFY(wire::decode(base::Buffer::of(v.bytes), v.version, *message));
         QVERIFY2(!json_difference(v, wire::to_json(*message, v.version)), where(v).c_str());
     }
 }
@@ -111,7 +111,7 @@ void VectorsTest::every_known_message_decodes_and_encodes_to_kafkas_bytes() {
         lines += count;
     }
     qInfo("%d lines compared, %d lines of %zu messages not declared yet", compared, lines, unknown.size());
-    QVERIFY(compared > 900);
+    QCOMPARE_GT(compared, 900);
     QCOMPARE(wrong, 0);
 }
 

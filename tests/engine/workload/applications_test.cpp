@@ -22,7 +22,7 @@ class ApplicationsTest : public QObject {
             ok(api::StartCluster{});
             ok(topic("orders", 6));
         }
-        void ok(api::Command command) { QVERIFY(is<api::Done>(watch.ask(std::move(command)))); }
+        void ok(api::Command command) { VERIFY_HOLDS(watch.ask(std::move(command)), api::Done); }
         std::string refused(api::Command command) {
             const auto response = watch.ask(std::move(command));
             return is<api::Failed>(response) ? response.get<api::Failed>().detail : "";
@@ -152,7 +152,7 @@ private slots:
         const std::int64_t read = shop.at("billing").read;
         const std::int64_t written = shop.at("shop").acknowledged;
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > written + 1000; }));
-        QVERIFY(shop.at("billing").read < read + 500); // Allow for records already in flight.
+        QCOMPARE_LT(shop.at("billing").read, read + 500); // Allow for records already in flight.
         shop.control("shop", LoadGeneratorAction::pause);
         QVERIFY(shop.wait_for_state("shop", LoadGeneratorState::paused));
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.rate == 0; }));
@@ -216,7 +216,7 @@ private slots:
             shop.control("billing", LoadGeneratorAction::resume);
             QVERIFY(shop.wait_until("billing", [&](const auto& row) { return row.read > read + 5'000; }));
         }
-        QVERIFY(shop.at("billing").missing > 0);
+        QCOMPARE_GT(shop.at("billing").missing, 0);
     }
     void transactions_survive_a_broker_failure_and_only_committed_records_are_read() {
         Shop shop;

@@ -51,7 +51,7 @@ private slots:
     void a_record_number_round_trips_through_its_header() {
         const RecordNumber number{0x9f2c4e10aa51b3c7, 204'113};
         QCOMPARE(workload::number_text(number), std::string("9f2c4e10aa51b3c7 204113"));
-        QVERIFY(workload::parse_number(workload::number_text(number)) == number);
+        QCOMPARE(workload::parse_number(workload::number_text(number)), number);
         for (const char* text : {"", "9f", "9f ", " 3", "9f 3x", "9f -3", "9f  3", "zz 3"})
             QVERIFY2(!workload::parse_number(text), text);
     }

@@ -28,8 +28,8 @@ private slots:
             double sum = 0;
             for (const auto& item : order[u"items"_s].toArray())
                 sum += item[u"price"_s].toDouble() * item[u"quantity"_s].toInt();
-            QVERIFY(sum > 0);
-            QVERIFY(std::abs(sum - order[u"total"_s].toDouble()) < 0.001);
+            QCOMPARE_GT(sum, 0);
+            QCOMPARE_LT(std::abs(sum - order[u"total"_s].toDouble()), 0.001);
         }
     }
     void an_order_is_valid_json_of_exactly_the_requested_size() {
@@ -50,8 +50,8 @@ private slots:
             sent += due;
         }
         QCOMPARE(sent, 1000);
-        QVERIFY(pace.due(start + 1min) <= 101);
-        QVERIFY(workload::RateLimiter(0, start).due(start) > 0);
+        QCOMPARE_LE(pace.due(start + 1min), 101);
+        QCOMPARE_GT(workload::RateLimiter(0, start).due(start), 0);
     }
     void percentiles_are_accurate_to_four_percent_and_cover_ten_seconds() {
         workload::Latencies latencies;
@@ -73,7 +73,7 @@ private slots:
         for (const std::int64_t each : {std::int64_t{-5}, std::int64_t{0}, std::int64_t{3}, INT64_MAX})
             latencies.add(each);
         QCOMPARE(latencies.percentile(0.01).value_or(-1), 0);
-        QVERIFY(latencies.percentile(1).value_or(-1) > 1'000'000'000);
+        QCOMPARE_GT(latencies.percentile(1).value_or(-1), 1'000'000'000);
     }
 };
 

@@ -301,7 +301,7 @@ void RecordedResponsesTest::every_response_matches_kafka() {
     }
     for (const std::string& name : skipped) qInfo("not served yet: %s", name.c_str());
     qInfo("%d responses compared, %zu not served yet", compared, skipped.size());
-    QVERIFY(compared > 60);
+    QCOMPARE_GT(compared, 60);
     QCOMPARE(wrong, 0);
     for (std::size_t i = 0; i < listed.size(); ++i)
         QVERIFY2(used.contains(i), std::string(listed[i].where).append(" no longer differs").c_str());

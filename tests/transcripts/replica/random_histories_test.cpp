@@ -151,7 +151,7 @@ private slots:
                                     .arg(seed)
                                     .arg(violation, QString::fromStdString(history.world().picture()))));
         }
-        QVERIFY(acked > 0);
+        QCOMPARE_GT(acked, 0);
     }
 };
 

@@ -64,10 +64,12 @@ private slots:
         ConnectorsFixture f(false);
         QVERIFY(f.says("Kafka Connect is off"));
         f.click("enableConnect");
-        QVERIFY(f.says("Apache-2.0") && f.find<QLabel>("pluginSize")->text().startsWith(u"37"));
+        QVERIFY(f.says("Apache-2.0"));
+        VERIFY_STARTS_WITH(f.find<QLabel>("pluginSize")->text(), u"37");
         QCOMPARE(f.script.count<api::InstallPlugin>() + f.script.count<api::EnableConnect>(), 0);
         f.click("confirmInstall");
-        QVERIFY(f.says("No connectors") && f.says("Connect 240"));
+        QVERIFY(f.says("No connectors"));
+        QVERIFY(f.says("Connect 240"));
         f.go({u"workers"_s});
         f.find<QSpinBox>("workerCount")->setValue(2);
         f.click("scaleWorkers");
@@ -98,7 +100,8 @@ private slots:
     }
     void a_poison_record_is_opened_previewed_skipped_or_sent_to_a_queue() {
         ConnectorsFixture f;
-        QVERIFY(f.says("enriched-4, offset 18822. The value is not valid JSON") && !f.says("toConnectData"));
+        QVERIFY(f.says("enriched-4, offset 18822. The value is not valid JSON"));
+        QVERIFY(!f.says("toConnectData"));
         f.click("wholeTrace");
         QVERIFY(f.says("toConnectData"));
         f.click("openFailedRecord");
@@ -108,7 +111,7 @@ private slots:
         QVERIFY(f.isShown("value.converter"));
         f.showTab("editorTabs", 3);
         QCOMPARE(std::get<api::FromOffset>(f.last<api::ScanRecords>().start).offset, 18'822);
-        QVERIFY(f.find<QPlainTextEdit>("previewStages")->toPlainText().endsWith(u"not valid JSON."));
+        VERIFY_ENDS_WITH(f.find<QPlainTextEdit>("previewStages")->toPlainText(), u"not valid JSON.");
         f.find<QDialog>("connectorEditor")->reject();
         f.click("skipRecord");
         QVERIFY(f.says("Offsets 18820 to 18821 are not committed"));
@@ -130,7 +133,7 @@ private slots:
             record.headers.push_back({"__connect.errors." + key, rig::bytes(value)});
         it.answer(it.session->last, rig::page({record}, false));
         it.answer(it.session->last, rig::page({}, true));
-        QVERIFY(tab.findChild<ui::DataTable*>()->csv().contains(R"("in-2, offset 7",<xml>,Not JSON)"));
+        VERIFY_CONTAINS(tab.findChild<ui::DataTable*>()->csv(), R"("in-2, offset 7",<xml>,Not JSON)");
     }
     void the_gallery_is_searched_by_keyboard_and_installs_a_missing_plugin() {
         ConnectorsFixture f;
@@ -144,7 +147,9 @@ private slots:
             return names.join(u'|');
         };
         QCOMPARE(offered(), u"MySQL source|TicketSourceConnector source|OpenSearch sink|Snowflake sink"_s);
-        QVERIFY(f.says("Installed") && f.says("Download, 170") && !f.isShown("saveConnector"));
+        QVERIFY(f.says("Installed"));
+        QVERIFY(f.says("Download, 170"));
+        QVERIFY(!f.isShown("saveConnector"));
         QWidget* editor = f.find<QDialog>("connectorEditor");
         QVERIFY(QTest::qWaitForWindowActive(editor));
         QTest::keyClicks(editor->focusWidget(), u"sink"_s);
@@ -171,7 +176,7 @@ private slots:
         it.answer(it.sent<api::ValidateConnector>().at(0).first,
                   api::Failed{base::Error(base::ErrorCategory::network, "Connection refused.")});
         it.answer(it.sent<api::ListConnectPlugins>().at(0).first, api::ConnectPluginsResponse{});
-        QVERIFY(draft.failure().contains(u"Connection refused"_s));
+        VERIFY_CONTAINS(draft.failure(), u"Connection refused"_s);
     }
     void a_new_connector_shows_errors_only_at_touched_fields() {
         ConnectorsFixture f;
@@ -180,9 +185,11 @@ private slots:
         const auto isRed = [&f](const char* key) {
             return f.find<QLineEdit>(key)->property("invalid").toBool();
         };
-        QVERIFY(f.says("Still to fill in: database.password") && !f.says("A value is required."));
+        QVERIFY(f.says("Still to fill in: database.password"));
+        QVERIFY(!f.says("A value is required."));
         f.enter("database.hostname", {});
-        QVERIFY(isRed("database.hostname") && !isRed("database.password"));
+        QVERIFY(isRed("database.hostname"));
+        QVERIFY(!isRed("database.password"));
         f.click("saveConnector");
         QVERIFY(isRed("database.password"));
     }
@@ -193,7 +200,8 @@ private slots:
         f.click("saveConnector");
         QCOMPARE(f.find<QLineEdit>("database.password")->accessibleDescription(), u"A value is required."_s);
         f.enter("database.password", u"hunter2"_s);
-        QVERIFY(f.says("The configuration is valid") && !f.isShown("database.pin"));
+        QVERIFY(f.says("The configuration is valid"));
+        QVERIFY(!f.isShown("database.pin"));
         f.find<QTabWidget>("editorTabs")
             ->widget(0)
             ->findChild<QLineEdit*>(u"settingSearch"_s)
@@ -206,7 +214,7 @@ private slots:
         f.showTab("editorTabs", 2);
         auto* editor = f.find<QPlainTextEdit>("connectorText");
         QString text = editor->toPlainText();
-        QVERIFY(!text.contains(u"hunter"));
+        VERIFY_NOT_CONTAINS(text, u"hunter");
         editor->setPlainText(u"{"_s);
         QVERIFY(!f.find<QWidget>("saveConnector")->isEnabled());
         QCOMPARE(f.script.count<api::PutConnector>(), 0);
@@ -253,7 +261,7 @@ private slots:
         QCOMPARE(update[u"currentVersion"_s].toString(), u"V2"_s);
         f.chooseLastInMenu("connectorMenu");
         f.click("Delete connector");
-        QVERIFY(f.account->lastInputs.contains(u"DeleteConnector"_s));
+        VERIFY_CONTAINS(f.account->lastInputs, u"DeleteConnector"_s);
         QCOMPARE(f.script.count<api::PutConnector>() + f.script.count<api::ControlConnector>(), 0);
     }
     void a_production_context_offers_only_what_is_allowed() {
@@ -263,7 +271,8 @@ private slots:
         for (const char* name : {"createConnector", "editConnector", "pauseConnector", "restartConnector",
                                  "skipRecord", "addDeadLetterQueue"})
             QVERIFY2(f.isShown(name) && !f.find<QWidget>(name)->isEnabled(), name);
-        QVERIFY(!f.isShown("enableConnect") && !f.find<QWidget>("addPlugin"));
+        QVERIFY(!f.isShown("enableConnect"));
+        QVERIFY(!f.find<QWidget>("addPlugin"));
         f.cluster.bridge().submit(api::SetSafety{.read_only = false, .production = true});
         f.go({u"connectors"_s, u"to-data-lake"_s, u"lake"_s});
         f.click("pauseConnector");
@@ -280,9 +289,9 @@ private slots:
                                     ui::connectorConfigText(expected, ui::ConfigSyntax::properties)})
             QVERIFY2(ui::parseConnectorConfig(text).value() == expected, qPrintable(text));
         for (const QString& text : {u"{\n\"a\" 1}"_s, u"a=1\nsecret"_s})
-            QVERIFY(ui::parseConnectorConfig(text).error().detail.starts_with("line 2"));
-        QVERIFY(!ui::parseConnectorConfig(uR"({"topics":["a"]})"_s) &&
-                !ui::parseConnectorConfig(u"curl }{"_s));
+            VERIFY_STARTS_WITH(ui::parseConnectorConfig(text).error().detail, "line 2");
+        QVERIFY(!ui::parseConnectorConfig(uR"({"topics":["a"]})"_s));
+        QVERIFY(!ui::parseConnectorConfig(u"curl }{"_s));
     }
     void transforms_get_unique_aliases_and_are_removed_with_their_settings() {
         api::ConnectProperties config;
@@ -290,8 +299,8 @@ private slots:
         ui::moveTransformUp(config, ui::addTransform(config, "a.Cast$Value"));
         QCOMPARE(config["transforms"], "Cast2,Cast");
         ui::removeTransform(config, u"Cast"_s);
-        QVERIFY((config ==
-                 api::ConnectProperties{{"transforms", "Cast2"}, {"transforms.Cast2.type", "a.Cast$Value"}}));
+        QCOMPARE(config, (api::ConnectProperties{{"transforms", "Cast2"},
+                                                 {"transforms.Cast2.type", "a.Cast$Value"}}));
     }
     void the_problem_names_failing_connectors_exactly() {
         api::RowStore rows;

@@ -79,7 +79,7 @@ private slots:
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         QCOMPARE(flowEdges(graph), u"fine>in 1, shop>out"_s);
         QCOMPARE(graph.find(u"producer/shop"_s)->health, ui::FlowHealth::failed);
-        QVERIFY(graph.find(u"producer/shop"_s)->problem.contains(u"no ACL allows it"));
+        VERIFY_CONTAINS(graph.find(u"producer/shop"_s)->problem, u"no ACL allows it");
         QCOMPARE(graph.find(u"producer/fine"_s)->health, ui::FlowHealth::ok);
     }
     void an_unhealthy_client_with_a_long_id_is_drawn_once() {
@@ -94,7 +94,7 @@ private slots:
         inputs.unavailable["in"] = api::PartitionState::offline;
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         QCOMPARE(graph.find(u"topic/in"_s)->health, ui::FlowHealth::failed);
-        QVERIFY(graph.find(u"topic/in"_s)->status.contains(u"offline"));
+        VERIFY_CONTAINS(graph.find(u"topic/in"_s)->status, u"offline");
         QCOMPARE(graph.find(u"topic/out"_s)->health, ui::FlowHealth::ok);
     }
     void many_unused_topics_make_room_for_the_flows() {
@@ -239,12 +239,13 @@ private slots:
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         const ui::FlowLayout layout = ui::layOutFlow(graph);
         QCOMPARE(layout.problem, QString());
-        QVERIFY(layout.matches(graph) && !flowNodesOverlap(layout));
+        QVERIFY(layout.matches(graph));
+        QVERIFY(!flowNodesOverlap(layout));
         for (const auto& [key, route] : layout.edges)
-            QVERIFY(layout.nodes.at(key.second).adjusted(-3, -3, 3, 3).contains(route.points.last()));
+            VERIFY_CONTAINS(layout.nodes.at(key.second).adjusted(-3, -3, 3, 3), route.points.last());
         QXmlStreamReader svg(ui::flowAsSvg(graph, layout));
         svg.readNextStartElement();
-        QVERIFY(svg.readElementText(QXmlStreamReader::IncludeChildElements).contains(u"\"];}<a>&"_s));
+        VERIFY_CONTAINS(svg.readElementText(QXmlStreamReader::IncludeChildElements), u"\"];}<a>&"_s);
         QVERIFY(!svg.hasError());
     }
     void every_label_of_a_fan_out_or_fan_in_is_beside_its_own_line_and_covers_nothing() {
@@ -256,7 +257,8 @@ private slots:
             }
             const ui::FlowLayout layout = ui::layOutFlow(ui::buildFlowGraph(inputs));
             for (const auto& [key, route] : layout.edges) {
-                QVERIFY(!route.label.isNull() && layout.bounds.contains(route.label));
+                QVERIFY(!route.label.isNull());
+                VERIFY_CONTAINS(layout.bounds, route.label);
                 for (const auto& [id, box] : layout.nodes) QVERIFY(!box.intersects(route.label));
                 for (const auto& [otherKey, other] : layout.edges) {
                     const QPainterPath line =
@@ -279,9 +281,10 @@ private slots:
         const auto graph = ui::buildFlowGraph(flowInputs({flowWrite("a", "in"), flowWrite("b", "in")}));
         for (const QString& program : {u"/missing"_s, u"false"_s, hanging.fileName()}) {
             const ui::FlowLayout layout = ui::layOutFlow(graph, {program, std::chrono::milliseconds(1)});
-            QVERIFY(layout.problem.contains(program == u"/missing"_s ? u"Install"_s : u"failed"_s));
-            QVERIFY(layout.matches(graph) && !flowNodesOverlap(layout));
-            QVERIFY(layout.nodes.at(u"producer/a"_s).right() < layout.nodes.at(u"topic/in"_s).left());
+            VERIFY_CONTAINS(layout.problem, program == u"/missing"_s ? u"Install"_s : u"failed"_s);
+            QVERIFY(layout.matches(graph));
+            QVERIFY(!flowNodesOverlap(layout));
+            QCOMPARE_LT(layout.nodes.at(u"producer/a"_s).right(), layout.nodes.at(u"topic/in"_s).left());
         }
     }
     void keys_follow_edges_focus_on_a_lineage_and_open_a_node() {
@@ -292,7 +295,7 @@ private slots:
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
                           view->mapFromScene(view->graphLayout().nodes.at(u"consumer/audit"_s).center()));
         QTest::keyClick(view, Qt::Key_Left);
-        QVERIFY(view->accessibleDescription().contains(u"Upstream: billing\nDownstream: audit"_s));
+        VERIFY_CONTAINS(view->accessibleDescription(), u"Upstream: billing\nDownstream: audit"_s);
         QTest::keyClick(view, Qt::Key_F);
         QTRY_COMPARE(flowEdges(view->graph()),
                      u"billing>invoices 12, checkout>orders 680, invoices>audit 12, orders>billing 655"_s);
@@ -319,7 +322,8 @@ private slots:
         support::WindowFixture f;
         ui::FlowView& view = playFlowScene(f, "flow-connector");
         const auto* detail = f.window().findChild<ui::ConnectorDetail*>();
-        QVERIFY(detail && detail->isVisible());
+        QVERIFY(detail);
+        QVERIFY(detail->isVisible());
         QTest::keyClick(&view, Qt::Key_Escape);
         QVERIFY(!detail->isVisible());
     }
@@ -330,15 +334,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(view->graph().find(u"query/CTAS_REVENUE_2"_s), 30'000);
         view->select(u"query/CTAS_REVENUE_2"_s);
         QCOMPARE(view->selected()->health, ui::FlowHealth::failed);
-        QVERIFY(view->accessibleDescription().contains(u"schema registry is unavailable"_s));
+        VERIFY_CONTAINS(view->accessibleDescription(), u"schema registry is unavailable"_s);
         QTest::keyClick(view, Qt::Key_Return);
         QCOMPARE(cluster.navigator().current().path, (QStringList{u"query"_s, u"CTAS_REVENUE_2"_s}));
     }
     void an_external_cluster_says_what_it_cannot_show() {
         support::WindowFixture f;
         const ui::FlowView& view = playFlowScene(f, "flow-external");
-        QTRY_VERIFY(flowEdges(view.graph()).contains(u"orders>billing"_s));
-        QVERIFY(f.find<QLabel>("flowLimitations")->text().contains(u"does not report its producers"_s));
+        TRY_VERIFY_CONTAINS(flowEdges(view.graph()), u"orders>billing"_s);
+        VERIFY_CONTAINS(f.find<QLabel>("flowLimitations")->text(), u"does not report its producers"_s);
     }
 };
 

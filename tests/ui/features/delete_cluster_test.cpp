@@ -37,13 +37,15 @@ private slots:
         QVERIFY(cluster);
 
         QFile lock(folder + u"/lab.data/.lock"_s);
-        QVERIFY(lock.open(QIODevice::WriteOnly) && ::flock(lock.handle(), LOCK_EX) == 0);
+        QVERIFY(lock.open(QIODevice::WriteOnly));
+        QCOMPARE(::flock(lock.handle(), LOCK_EX), 0);
         QPointer dialog = confirmDeletion(cluster);
         QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QPushButton*>(u"deleteCluster"_s)->isEnabled(), timeoutMs);
         QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
             return label->text().contains(u"in use by another process"_s);
         }));
-        QVERIFY(QFile::exists(document) && clusters.recent().find(document));
+        QVERIFY(QFile::exists(document));
+        QVERIFY(clusters.recent().find(document));
         delete dialog;
         lock.close();
 
@@ -54,7 +56,8 @@ private slots:
         QCOMPARE(QDir(folder + u"/lab.data"_s).entryList(QDir::AllEntries | QDir::Hidden | QDir::System),
                  QStringList());
         QVERIFY(!QFile::exists(folder));
-        QVERIFY(clusters.clusters().empty() && clusters.recent().all().empty());
+        VERIFY_EMPTY(clusters.clusters());
+        VERIFY_EMPTY(clusters.recent().all());
         QCOMPARE(window.navigator().current().page, u"welcome"_s);
     }
     void is_refused_while_another_process_runs_the_cluster() {
@@ -63,11 +66,8 @@ private slots:
         f.session().feed().put(api::ClusterRow{.state = api::ClusterState::running,
                                                .capabilities = {.local_cluster = true, .served = true}});
         cluster.bridge().drainNow();
-        QVERIFY(f.window()
-                    .registry()
-                    .action(u"cluster.delete"_s)
-                    ->disabledReason(&cluster)
-                    .contains(u"Another process"_s));
+        VERIFY_CONTAINS(f.window().registry().action(u"cluster.delete"_s)->disabledReason(&cluster),
+                        u"Another process"_s);
     }
     void cancelling_while_the_cluster_stops_deletes_nothing() {
         support::WindowFixture f;
@@ -88,7 +88,8 @@ private slots:
         ui::SessionFactory sessions = app::engineSessions();
         sessions.account = app::engineAccount(settings.dir().filePath(u"account"_s));
         sessions.account.endpointEnabled = false; // The account is then opened only on demand.
-        QVERIFY(sessions.save(document, *api::preset("dev")) && QDir().mkpath(dataDir));
+        QVERIFY(sessions.save(document, *api::preset("dev")));
+        QVERIFY(QDir().mkpath(dataDir));
         {
             ui::AccountLink account(sessions.account);
             bool adopted = false;
@@ -102,7 +103,8 @@ private slots:
         ui::MainWindow window(sessions, std::move(registry));
         window.show();
         ui::ClusterContext* cluster = window.openClusters().open(document);
-        QVERIFY(cluster && !window.openClusters().account().isOpen());
+        QVERIFY(cluster);
+        QVERIFY(!window.openClusters().account().isOpen());
         cluster->run(u"cluster.delete"_s);
         const QPointer dialog = window.findChild<ui::DeleteClusterDialog*>();
         QVERIFY(dialog);

@@ -58,14 +58,14 @@ private slots:
         support::WindowFixture f;
         const ui::ClusterContext& cluster = f.open();
         for (const auto& id : {u"document.export"_s, u"document.apply"_s, u"migration.clone"_s})
-            QVERIFY(f.window().registry().action(id)->disabledReason(&cluster).contains(u"stopped"_s));
+            VERIFY_CONTAINS(f.window().registry().action(id)->disabledReason(&cluster), u"stopped"_s);
         QCOMPARE(f.find<QMenu>("menu.migration")->findChildren<QAction*>(u"migration.copy"_s).size(), 1);
     }
     void export_shows_warnings_and_stays_open_if_saving_fails() {
         rig::MigrationFixture f;
         f.lab.acl_read_failure = "The ACLs could not be read.";
         f.run("document.export");
-        QVERIFY(f.notes().contains(u"The ACLs could not be read."_s));
+        VERIFY_CONTAINS(f.notes(), u"The ACLs could not be read."_s);
         const auto saveAs = [&f](const QString& path) {
             f.press("saveDocument");
             auto* files = f.dialog->findChild<QFileDialog*>();
@@ -74,7 +74,8 @@ private slots:
         };
         f.migration.saveError = "No space left on device.";
         saveAs(u"lab.yaml"_s);
-        QVERIFY(f.dialog->isVisible() && f.banner().contains(u"No space left"_s));
+        QVERIFY(f.dialog->isVisible());
+        VERIFY_CONTAINS(f.banner(), u"No space left"_s);
         f.migration.saveError.clear();
         saveAs(u"lab.yaml"_s);
         QVERIFY(!f.dialog || !f.dialog->isVisible());
@@ -90,7 +91,7 @@ private slots:
         QTest::keyClick(f.part<QLineEdit>("documentPath"), Qt::Key_Return);
         support::settle(f);
         QVERIFY(f.dialog->isVisible());
-        QVERIFY(f.banner().startsWith(u"shop.yaml:12: topics[1].partitions"_s));
+        VERIFY_STARTS_WITH(f.banner(), u"shop.yaml:12: topics[1].partitions"_s);
         QVERIFY(!f.part("applyDocument")->isEnabled());
         QCOMPARE(f.lab.count<api::PlanResources>(), 0);
         f.migration.documents[u"shop.yaml"_s].resources.topics = {{"new", 1, -1, {}, {}}};
@@ -116,7 +117,8 @@ private slots:
         rig::MigrationFixture f;
         openApplyDialog(f);
         QCOMPARE(changeRows(f), (QStringList{u"Create refunds"_s, u"Keep audit"_s, u"Update orders"_s}));
-        QVERIFY(f.column(4).split(u'|').contains(u"6"_s) && f.column(5).split(u'|').contains(u"12"_s));
+        VERIFY_CONTAINS(f.column(4).split(u'|'), u"6"_s);
+        VERIFY_CONTAINS(f.column(5).split(u'|'), u"12"_s);
         f.part("applyDocument")->click();
         const auto sent = f.lab.commands().back().get<api::ApplyResources>();
         QVERIFY(!sent.prune);
@@ -142,12 +144,13 @@ private slots:
         plan.changes = {step};
         context.answer(context.sent<api::PlanResources>()[0].first, plan);
         const auto* notes = dialog.findChild<QPlainTextEdit*>(u"notes"_s);
-        QVERIFY(notes->isVisible() && notes->toPlainText().contains(QString::fromStdString(step.note)));
+        QVERIFY(notes->isVisible());
+        VERIFY_CONTAINS(notes->toPlainText(), QString::fromStdString(step.note));
     }
     void an_impossible_step_blocks_the_plan() {
         rig::MigrationFixture f;
         openApplyDialog(f, 2);
-        QVERIFY(f.label("problem").contains(u"Topic orders"_s));
+        VERIFY_CONTAINS(f.label("problem"), u"Topic orders"_s);
         QVERIFY(!f.part("applyDocument")->isEnabled());
     }
     void a_read_only_cluster_shows_the_plan_but_does_not_apply_it() {
@@ -155,7 +158,8 @@ private slots:
         f.makeExternal(true, false);
         openApplyDialog(f);
         QCOMPARE(changeRows(f).size(), 3);
-        QVERIFY(!f.part("applyDocument")->isEnabled() && f.label("problem").contains(u"read-only"_s));
+        QVERIFY(!f.part("applyDocument")->isEnabled());
+        VERIFY_CONTAINS(f.label("problem"), u"read-only"_s);
         f.makeExternal(false, false);
         QVERIFY(f.part("applyDocument")->isEnabled());
     }
@@ -164,10 +168,10 @@ private slots:
         f.makeExternal(false, true);
         openApplyDialog(f, -1);
         f.press("prune");
-        QVERIFY(changeRows(f).contains(u"Delete audit"_s));
+        VERIFY_CONTAINS(changeRows(f), u"Delete audit"_s);
         f.press("applyDocument");
-        QVERIFY(confirmedChanges(f).contains(u"Delete: Topic audit"_s) &&
-                !confirmedChanges(f).contains(u"orders"_s));
+        VERIFY_CONTAINS(confirmedChanges(f), u"Delete: Topic audit"_s);
+        VERIFY_NOT_CONTAINS(confirmedChanges(f), u"orders"_s);
         f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
         deletionButton(f)->click();
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
@@ -187,7 +191,7 @@ private slots:
         f.press("applyDocument");
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
         QCOMPARE(confirmedChanges(f).count(u"retention.ms"_s), 2);
-        QVERIFY(!confirmedChanges(f).contains(u"refunds"_s));
+        VERIFY_NOT_CONTAINS(confirmedChanges(f), u"refunds"_s);
         f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
         QTest::keyClick(f.find<QLineEdit>("typedName"), Qt::Key_Return);
         QCOMPARE(f.lab.count<api::ApplyResources>(), 1);
@@ -199,15 +203,16 @@ private slots:
         f.run("migration.compare");
         QCOMPARE(changeRows(f), (QStringList{u"Different orders"_s, u"Only on the left audit"_s,
                                              u"Only on the left orders.retry"_s}));
-        QVERIFY(f.notes().contains(u"could not be read from staging: ACLs"_s));
-        QVERIFY(f.column(4).contains(u"partitions=3"_s));
+        VERIFY_CONTAINS(f.notes(), u"could not be read from staging: ACLs"_s);
+        VERIFY_CONTAINS(f.column(4), u"partitions=3"_s);
         f.press("swap");
         f.part<QLineEdit>("filter")->setText(u"AUD"_s);
         QCOMPARE(changeRows(f), QStringList{u"Only on the right audit"_s});
         f.press("copyDifferences");
         const QString copied = QGuiApplication::clipboard()->text();
-        QVERIFY(copied.startsWith(u"Left: staging."_s) && copied.contains(u"Topic audit"_s));
-        QVERIFY(!copied.contains(u"Topic orders"_s));
+        VERIFY_STARTS_WITH(copied, u"Left: staging."_s);
+        VERIFY_CONTAINS(copied, u"Topic audit"_s);
+        VERIFY_NOT_CONTAINS(copied, u"Topic orders"_s);
         f.dialog->findChild<QButtonGroup*>()->button(static_cast<int>(api::ResourceType::user))->click();
         QCOMPARE(f.placeholder(), u"No differences match the filter"_s);
     }
@@ -219,15 +224,15 @@ private slots:
 
         f.dialog->findChild<ui::Banner*>()->findChild<QPushButton*>()->click();
         QVERIFY(f.part("saveDocument")->isEnabled());
-        QVERIFY(f.notes().contains(u"Java is not installed."_s));
+        VERIFY_CONTAINS(f.notes(), u"Java is not installed."_s);
     }
     void compare_lists_unread_connectors_as_not_compared() {
         rig::MigrationFixture f;
         f.openStaging();
         f.session().connector_read_failure = "Java is not installed.";
         f.run("migration.compare");
-        QVERIFY(changeRows(f).contains(u"Different orders"_s));
-        QVERIFY(f.notes().contains(u"Java is not installed."_s));
+        VERIFY_CONTAINS(changeRows(f), u"Different orders"_s);
+        VERIFY_CONTAINS(f.notes(), u"Java is not installed."_s);
     }
     void compare_reads_a_saved_context_and_a_document() {
         rig::MigrationFixture f;
@@ -242,7 +247,7 @@ private slots:
         f.contexts.session().connect();
         f.contexts.session().cluster.add_topic("remote", 2, 7);
         QTRY_COMPARE(f.placeholder(), u"No differences"_s);
-        QVERIFY(f.notes().contains(u"live.yaml does not declare them: users, ACLs, quotas"_s));
+        VERIFY_CONTAINS(f.notes(), u"live.yaml does not declare them: users, ACLs, quotas"_s);
         f.part<ui::ClusterPicker>("right")->selectDocument(u"broken.yaml"_s);
         QCOMPARE(f.placeholder(), u"Reading broken.yaml…"_s);
         QTRY_COMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
@@ -256,11 +261,11 @@ private slots:
         f.part<ui::ClusterPicker>("right")->selectDocument(u"big.yaml"_s);
         QTRY_COMPARE(f.placeholder(), u"Only the brokers differ"_s);
         const QString shown = f.part<QPlainTextEdit>("brokerDifferences")->toPlainText();
-        QVERIFY2(shown.contains(u"Brokers in AZ a: 1 on the left, 5 on the right"_s), qPrintable(shown));
-        QVERIFY(shown.contains(u"Brokers in AZ z: 0 on the left, 1 on the right"_s));
-        QVERIFY(!shown.contains(u"AZ c"_s));
+        VERIFY_CONTAINS(shown, u"Brokers in AZ a: 1 on the left, 5 on the right"_s);
+        VERIFY_CONTAINS(shown, u"Brokers in AZ z: 0 on the left, 1 on the right"_s);
+        VERIFY_NOT_CONTAINS(shown, u"AZ c"_s);
         f.press("copyDifferences");
-        QVERIFY(QGuiApplication::clipboard()->text().contains(u"Brokers in AZ b: 1 on the left, 0"_s));
+        VERIFY_CONTAINS(QGuiApplication::clipboard()->text(), u"Brokers in AZ b: 1 on the left, 0"_s);
     }
     void compare_survives_the_closing_of_a_side() {
         rig::MigrationFixture f;
@@ -276,7 +281,8 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(f.dialog));
         QTest::keyClick(f.dialog, Qt::Key_F1);
         const auto* guide = f.dialog->findChild<ui::GuideWindow*>();
-        QVERIFY(guide && guide->current().file.endsWith(u"cluster-documents.md"_s));
+        QVERIFY(guide);
+        VERIFY_ENDS_WITH(guide->current().file, u"cluster-documents.md"_s);
     }
 };
 

@@ -41,14 +41,15 @@ private slots:
     void an_empty_chart_says_why_its_metric_is_missing() {
         ExternalMonitoringFixture f(u"dashboards"_s);
         QTRY_VERIFY(f.emptyReasonOf(u"Bytes out"_s).startsWith(u"Needs the brokers' Prometheus port"_s));
-        QTRY_VERIFY(f.emptyReasonOf(u"Consumer lag"_s).contains(u"GROUP_AUTHORIZATION_FAILED"_s));
+        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Consumer lag"_s), u"GROUP_AUTHORIZATION_FAILED"_s);
         QTRY_COMPARE(f.emptyReasonOf(u"Leaders"_s), u"No data in this time range."_s);
     }
     void log_delivery_is_disabled_with_the_reason() {
         ExternalMonitoringFixture f(u"logs"_s);
         const auto* delivery = f.find<QAbstractButton>("logDelivery");
-        QVERIFY(delivery && !delivery->isEnabled());
-        QVERIFY(delivery->toolTip().contains(u"on the cluster itself"_s));
+        QVERIFY(delivery);
+        QVERIFY(!delivery->isEnabled());
+        VERIFY_CONTAINS(delivery->toolTip(), u"on the cluster itself"_s);
     }
 };
 

@@ -48,10 +48,10 @@ private slots:
         rig::MigrationFixture f;
         f.lab.secure();
         beginCloneWithRecords(f);
-        QVERIFY(f.notes().contains(u"SCRAM users"_s));
+        VERIFY_CONTAINS(f.notes(), u"SCRAM users"_s);
         f.part<QLineEdit>("name")->setText(u"no spaces"_s);
-        QVERIFY(!f.part("clone")->isEnabled() &&
-                f.part<QLineEdit>("name")->accessibleDescription().contains(u"a space"_s));
+        QVERIFY(!f.part("clone")->isEnabled());
+        VERIFY_CONTAINS(f.part<QLineEdit>("name")->accessibleDescription(), u"a space"_s);
         f.part<QLineEdit>("name")->setText(u"rehearsal"_s);
         f.part<QLineEdit>("keptFields")->setText(u"order.total"_s);
         f.part<QLineEdit>("masks")->setText(u"email, @key,"_s);
@@ -62,7 +62,8 @@ private slots:
         QCOMPARE(clone.bridge().topics().size(), 3U);
         QCOMPARE(f.migration.copies.size(), 1U);
         const support::ScriptedCopy& copy = f.migration.copies.back();
-        QVERIFY(copy.from.context == "live" && copy.to == clone.reference());
+        QCOMPARE(copy.from.context, "live");
+        QCOMPARE(copy.to, clone.reference());
         QCOMPARE(copy.options.newest_records.value_or(0), 50);
         QCOMPARE(copy.options.kept_fields, std::vector<std::string>{"order.total"});
         QCOMPARE(copy.options.masks, (std::vector<std::string>{"email", "@key"}));
@@ -75,14 +76,15 @@ private slots:
         beginCloneWithRecords(f);
         f.press("clone");
         f.press("dismiss");
-        QVERIFY(f.dialog->isVisible() && f.migration.copies.back().stopRequested);
+        QVERIFY(f.dialog->isVisible());
+        QVERIFY(f.migration.copies.back().stopRequested);
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
-        QVERIFY(f.banner().startsWith(u"Cancelled"_s));
+        VERIFY_STARTS_WITH(f.banner(), u"Cancelled"_s);
         f.press("clone");
         api::CopyProgress failed = copyProgressIn(api::CopyPhase::failed);
         failed.failure = "READ on orders is denied.";
         f.migration.copies.back().report(failed);
-        QVERIFY(f.banner().contains(u"READ on orders is denied."_s));
+        VERIFY_CONTAINS(f.banner(), u"READ on orders is denied."_s);
         QCOMPARE(f.migration.copies.size(), 2U);
         QCOMPARE(f.window().openClusters().clusters().size(), 2U);
         f.press("openClone");
@@ -96,7 +98,8 @@ private slots:
         f.press("next");
         auto* patterns = f.part<QLineEdit>("patterns");
         patterns->setText(u"orders("_s);
-        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"regular expression"_s));
+        QVERIFY(!f.part("next")->isEnabled());
+        VERIFY_CONTAINS(f.label("problem"), u"regular expression"_s);
         patterns->setText(u"order"_s);
         QVERIFY(!f.part("next")->isEnabled());
         patterns->setText(u"orders.*"_s);
@@ -113,9 +116,12 @@ private slots:
         QCOMPARE(f.part<ui::CopyField>("command")->text(), prefix + u"'orders\\.retry'"_s + flags);
         f.press("next");
         const support::ScriptedCopy& copy = f.migration.copies.at(0);
-        QVERIFY(copy.from.context == "live" && copy.to == staging.reference());
+        QCOMPARE(copy.from.context, "live");
+        QCOMPARE(copy.to, staging.reference());
         QCOMPARE(copy.options.topic_patterns, std::vector<std::string>{"orders\\.retry"});
-        QVERIFY(copy.options.groups && !copy.options.acls && copy.options.max_bytes_per_second == 5'000'000);
+        QVERIFY(copy.options.groups);
+        QVERIFY(!copy.options.acls);
+        QCOMPARE(copy.options.max_bytes_per_second, 5'000'000);
     }
     void the_wizard_refuses_a_read_only_target_and_the_source_itself() {
         rig::MigrationFixture f;
@@ -123,9 +129,11 @@ private slots:
         f.run("migration.copy");
         auto* target = f.part<ui::ClusterPicker>("target");
         target->selectCluster(f.cluster);
-        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"must differ"_s));
+        QVERIFY(!f.part("next")->isEnabled());
+        VERIFY_CONTAINS(f.label("problem"), u"must differ"_s);
         target->choose(u"context:live"_s);
-        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").startsWith(u"live is read-only"_s));
+        QVERIFY(!f.part("next")->isEnabled());
+        VERIFY_STARTS_WITH(f.label("problem"), u"live is read-only"_s);
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.saveContext("live", false);
@@ -139,16 +147,17 @@ private slots:
         api::CopyProgress retrying = copyProgressIn(api::CopyPhase::copying);
         retrying.retrying = "NOT_LEADER_OR_FOLLOWER";
         f.migration.copies.back().report(retrying);
-        QVERIFY(f.label("copyProblem").contains(u"NOT_LEADER_OR_FOLLOWER"_s) &&
-                f.column(1).startsWith(u"25"_s));
+        VERIFY_CONTAINS(f.label("copyProblem"), u"NOT_LEADER_OR_FOLLOWER"_s);
+        VERIFY_STARTS_WITH(f.column(1), u"25"_s);
         f.press("stopCopy");
-        QVERIFY(f.migration.copies.back().stopRequested && !f.part("resumeCopy")->isEnabled());
+        QVERIFY(f.migration.copies.back().stopRequested);
+        QVERIFY(!f.part("resumeCopy")->isEnabled());
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         f.press("resumeCopy");
         QCOMPARE(f.migration.copies.size(), 2U);
         f.migration.copies.back().report(
             copyProgressIn(api::CopyPhase::finished, api::Verification::differs));
-        QVERIFY(f.label("status").startsWith(u"Verification failed"_s));
+        VERIFY_STARTS_WITH(f.label("status"), u"Verification failed"_s);
         QCOMPARE(f.column(3), u"Differs"_s);
     }
     void a_followed_copy_is_finished_by_a_run_that_verifies() {
@@ -159,10 +168,12 @@ private slots:
         f.dialog = &copy;
         copy.show();
         f.press("finishCopy");
-        QVERIFY(f.migration.copies.back().stopRequested && copy.isCopying());
+        QVERIFY(f.migration.copies.back().stopRequested);
+        QVERIFY(copy.isCopying());
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         QTRY_COMPARE(f.migration.copies.size(), 2U);
-        QVERIFY(!f.migration.copies.back().options.follow && f.migration.copies.back().options.verify);
+        QVERIFY(!f.migration.copies.back().options.follow);
+        QVERIFY(f.migration.copies.back().options.verify);
         f.migration.copies.back().report(
             copyProgressIn(api::CopyPhase::finished, api::Verification::matches));
         QCOMPARE(f.column(2), u"500"_s);
@@ -181,7 +192,8 @@ private slots:
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         support::settle(f);
         QCOMPARE(f.migration.copies.size(), 1U);
-        QVERIFY(f.part("dismiss")->x() == closeX && f.part("stopCopy")->x() == stopX);
+        QCOMPARE(f.part("dismiss")->x(), closeX);
+        QCOMPARE(f.part("stopCopy")->x(), stopX);
     }
     void closing_anything_that_a_copy_needs_asks_first_data() {
         QTest::addColumn<QString>("what");
@@ -198,8 +210,10 @@ private slots:
             f.window().close();
         else
             staging.run(what);
-        QVERIFY(f.find<QDialog>("askStopCopy") && !f.find<QDialog>("askStop"));
-        QVERIFY(f.dialog->isVisible() && !f.migration.copies.back().stopRequested);
+        QVERIFY(f.find<QDialog>("askStopCopy"));
+        QVERIFY(!f.find<QDialog>("askStop"));
+        QVERIFY(f.dialog->isVisible());
+        QVERIFY(!f.migration.copies.back().stopRequested);
         f.find<QAbstractButton>("stopCopying")->click();
         support::settle(f);
         QVERIFY(f.migration.copies.back().stopRequested);

@@ -78,9 +78,11 @@ private slots:
         const QString path = settings_->dir().filePath(u"copy.riparium"_s);
         QVERIFY(window_->openClusters().saveCopy(*shop_, path));
         const auto copy = app::engineMigration().loadDocument(path);
-        QVERIFY(copy && copy->layout && copy->resources.topics);
+        QVERIFY(copy);
+        QVERIFY(copy->layout);
+        QVERIFY(copy->resources.topics);
         QCOMPARE(copy->layout->address_range, 0);
-        QVERIFY(copy->resources.topics->at(0).seed.ends_with("/orders.jsonl"));
+        VERIFY_ENDS_WITH(copy->resources.topics->at(0).seed, "/orders.jsonl");
 
         // A document in this folder could not be opened, because the seed file is outside it.
         QVERIFY(QDir().mkpath(settings_->dir().filePath(u"other"_s)));
@@ -92,9 +94,8 @@ private slots:
         shop_->run(u"document.apply"_s);
         auto* apply = qobject_cast<ui::ApplyDialog*>(dialog());
         apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: many\n"));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            apply->findChild<ui::Banner*>()->message().contains(u"more.yaml:3: topics[0].partitions"_s),
-            timeoutMs);
+        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(apply->findChild<ui::Banner*>()->message(),
+                                         u"more.yaml:3: topics[0].partitions"_s, timeoutMs);
         apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: 2\n"));
         QVERIFY(press("applyDocument"));
         QTRY_COMPARE_WITH_TIMEOUT(recordsIn(*shop_, "refunds"), 0, timeoutMs);
@@ -119,8 +120,8 @@ private slots:
         QVERIFY(press("clone"));
         QTRY_COMPARE_WITH_TIMEOUT(window_->currentCluster()->name(), u"shop-clone"_s, timeoutMs);
         // The count includes the markers of the copier's transactions.
-        QTRY_VERIFY_WITH_TIMEOUT(recordsIn(*window_->currentCluster(), "orders") >= 5, timeoutMs);
-        QVERIFY(recordsIn(*window_->currentCluster(), "orders") < 10);
+        QTRY_COMPARE_GE_WITH_TIMEOUT(recordsIn(*window_->currentCluster(), "orders"), 5, timeoutMs);
+        QCOMPARE_LT(recordsIn(*window_->currentCluster(), "orders"), 10);
         QCOMPARE(recordsIn(*window_->currentCluster(), "refunds"), 0);
     }
     void the_wizard_copies_and_verifies() {
@@ -130,9 +131,9 @@ private slots:
         shop_->run(u"migration.copy"_s);
         part<ui::ClusterPicker>("target")->selectCluster(*target);
         for (int step = 0; step < 4; ++step) QVERIFY(press("next"));
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("status")->text().contains(u"checksums match for 2"_s),
-                                 timeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(recordsIn(*target, "orders") >= 20, timeoutMs);
+        TRY_VERIFY_CONTAINS_WITH_TIMEOUT(part<QLabel>("status")->text(), u"checksums match for 2"_s,
+                                         timeoutMs);
+        QTRY_COMPARE_GE_WITH_TIMEOUT(recordsIn(*target, "orders"), 20, timeoutMs);
     }
     void cleanupTestCase() {
         window_.reset();

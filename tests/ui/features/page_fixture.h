@@ -1,6 +1,7 @@
 #pragma once
 // A window with one running cluster, and helpers that operate and read its current page.
 
+#include "support/checks.h"
 #include "support/scenes.h"
 #include "ui/context.h"
 

@@ -96,7 +96,7 @@ private slots:
     void a_mapping_form_becomes_a_local_function_and_a_provisioned_mapping() {
         ui::MappingForm form{.topic = u"orders"_s,
                              .function = {ui::FunctionForm::Kind::command, u"f"_s, u"./run"_s, 5}};
-        QVERIFY(!createRequests(form, clusterArn_).last().input.contains("ProvisionedPollerConfig"));
+        VERIFY_NOT_CONTAINS(createRequests(form, clusterArn_).last().input, "ProvisionedPollerConfig");
         form.startingPosition = u"AT_TIMESTAMP"_s;
         form.startingTimeMs = 1500;
         form.windowSeconds = form.retries = 0;
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(sentInput(requests[1]), requestJson(expected));
         QCOMPARE(formError(form), QString());
         form.filters = u"{"_s;
-        QVERIFY(formError(form).contains(u"not a JSON object"_s));
+        VERIFY_CONTAINS(formError(form), u"not a JSON object"_s);
     }
     void a_stream_form_creates_the_bucket_first() {
         ui::StreamForm form{.name = u"s"_s,
@@ -127,12 +127,13 @@ private slots:
                             .bucket = u"b"_s,
                             .createBucket = true,
                             .prefix = u"!{timestamp:yyyy}/"_s};
-        QVERIFY(formError(form).contains(u"error prefix"_s));
+        VERIFY_CONTAINS(formError(form), u"error prefix"_s);
         form.errorPrefix = u"e/"_s;
         form.transformation = {ui::FunctionForm::Kind::emulator, u"f"_s};
         const auto requests = createRequests(form, clusterArn_);
         QCOMPARE(requests.size(), 2);
-        QVERIFY(requests[0].name.service == "riparium" && requests[0].name.name == "CreateBucket");
+        QCOMPARE(requests[0].name.service, "riparium");
+        QCOMPARE(requests[0].name.name, "CreateBucket");
         QCOMPARE(sentInput(requests[1]).value("MSKSourceConfiguration"_L1)["ReadFromTimestamp"_L1],
                  QJsonValue(0));
         const char* expected =
@@ -157,7 +158,7 @@ private slots:
             *base::parse_object(json.constData()));
         ui::MappingForm form = ui::parseMappingForm(description);
         QCOMPARE(settingsError(form), QString());
-        QVERIFY(updateRequests(form, description).isEmpty());
+        VERIFY_EMPTY(updateRequests(form, description));
         form.filters = form.failureDestination = QString();
         form.retries = 2;
         QCOMPARE(sentInput(updateRequests(form, description).at(0)),
@@ -207,8 +208,8 @@ private slots:
         const ui::PipelineStatus stream{
             .target = "s3://b/a/day=!{timestamp:yyyy/MM}/", .buffered_bytes = 10, .next_flush = 5000};
         QCOMPARE(ui::s3PathOf(stream), (QStringList{u"b"_s, u"a/"_s}));
-        QVERIFY(ui::bufferText(stream, 1500).contains(u"delivered in 4"_s));
-        QVERIFY(ui::bufferText(stream, 6000).contains(u"waiting"_s));
+        VERIFY_CONTAINS(ui::bufferText(stream, 1500), u"delivered in 4"_s);
+        VERIFY_CONTAINS(ui::bufferText(stream, 6000), u"waiting"_s);
     }
     void the_account_is_opened_at_launch_only_for_a_cluster_that_has_pipelines() {
         PipelineWindow f;
@@ -231,17 +232,17 @@ private slots:
             if (link->text().startsWith(u"Show pipeline"_s)) link->click();
         support::settle(f);
         QCOMPARE(f.column("pipelines", 0), u"archive|billing"_s);
-        QVERIFY(f.find<QLabel>("pipelineFix")->text().contains(u"replay it"_s));
+        VERIFY_CONTAINS(f.find<QLabel>("pipelineFix")->text(), u"replay it"_s);
         f.cluster.bridge().submit(api::StopCluster{});
         support::settle(f);
-        QVERIFY(ui::PipelineMonitor::of(f.cluster).withProblems().empty());
+        VERIFY_EMPTY(ui::PipelineMonitor::of(f.cluster).withProblems());
     }
     void mappings_and_streams_share_their_states_and_the_detail_names_the_pipeline() {
         for (const auto& [state, word] :
              {std::pair("Enabled", "Running"), {"ACTIVE", "Running"}, {"Disabling", "Disabled"}}) {
             const ui::LineCell cell = ui::pipelineState({.state = state});
             QCOMPARE(cell.text, QLatin1StringView(word));
-            QVERIFY(cell.toolTip.contains(QLatin1StringView(state)));
+            VERIFY_CONTAINS(cell.toolTip, QLatin1StringView(state));
         }
         PipelineWindow f;
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
@@ -298,7 +299,7 @@ private slots:
         f.openExternal().go(u"pipelines"_s);
         support::settle(f);
         QVERIFY(!f.find<QPushButton>("createMapping")->isEnabled());
-        QVERIFY(f.find<QPushButton>("createStream")->toolTip().contains(u"only local clusters"_s));
+        VERIFY_CONTAINS(f.find<QPushButton>("createStream")->toolTip(), u"only local clusters"_s);
         QCOMPARE(f.account->operations, QStringList());
     }
     void a_batch_shows_its_object_in_the_s3_browser() {
@@ -308,7 +309,7 @@ private slots:
         f.press("showObject");
         QCOMPARE(f.sent("ListObjects", "prefix"), QJsonValue(u"clicks/"_s));
         QCOMPARE(f.column("s3Objects", 0), u"late/|archive-1-2026-09-21-10-00-00.gz"_s);
-        QVERIFY(f.find<QPlainTextEdit>("objectPreview")->toPlainText().contains(u"/checkout"_s));
+        VERIFY_CONTAINS(f.find<QPlainTextEdit>("objectPreview")->toPlainText(), u"/checkout"_s);
         f.press("copyUri");
         QCOMPARE(QGuiApplication::clipboard()->text(),
                  u"s3://archive/clicks/archive-1-2026-09-21-10-00-00.gz"_s);
@@ -321,7 +322,8 @@ private slots:
         f.setEmulator("{'state': 'NOT_INSTALLED'}");
         f.go(u"pipelines"_s);
         f.press("createStream");
-        QVERIFY(f.shows(u"MIT"_s) && f.shows(u"to download"_s));
+        QVERIFY(f.shows(u"MIT"_s));
+        QVERIFY(f.shows(u"to download"_s));
         QCOMPARE(f.calls("InstallComponent"), 0);
         f.confirm();
         f.setEmulator("{'state': 'NOT_INSTALLED', 'error': 'The checksum is wrong.'}");
@@ -365,7 +367,7 @@ private slots:
         QVERIFY(!f.find<QPushButton>("showComponentLog")->isEnabled());
         f.find<QPushButton>("removeComponent")->click();
         f.find<QPushButton>("submit")->click();
-        QTRY_VERIFY(f.account->operations.contains(u"RemoveComponent"_s));
+        TRY_VERIFY_CONTAINS(f.account->operations, u"RemoveComponent"_s);
     }
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
@@ -378,7 +380,7 @@ private slots:
         f.confirm();
         QCOMPARE(f.sent("PutUpstream", "url"), QJsonValue(u"http://localhost:4566"_s));
         f.press("showComponentLog");
-        QVERIFY(f.find<QPlainTextEdit>("componentLog")->toPlainText().endsWith(u"PUT /archive 200"_s));
+        VERIFY_ENDS_WITH(f.find<QPlainTextEdit>("componentLog")->toPlainText(), u"PUT /archive 200"_s);
     }
 };
 

@@ -29,7 +29,8 @@ private slots:
             opened.bridge->drainNow();
             QCOMPARE(refusals.all().size(), 1U);
             const ui::History& history = ui::History::of(*opened.bridge);
-            QVERIFY(history.isReplayed(0) && !history.isReplayed(1));
+            QVERIFY(history.isReplayed(0));
+            QVERIFY(!history.isReplayed(1));
         }
     }
 };

@@ -76,7 +76,7 @@ private slots:
     void subjects_are_filtered_and_deleted_ones_are_shown_on_request() {
         SchemasFixture f;
         QCOMPARE(f.column("subjects"), u"clicks-value|orders-value|payments-value|shop.Money"_s);
-        QVERIFY(f.text("schemaText").contains(u"\"name\": \"total\""_s));
+        VERIFY_CONTAINS(f.text("schemaText"), u"\"name\": \"total\""_s);
         for (int i = 0; i < 10'000; ++i) f.script.schemas.add("bulk-" + std::to_string(i), {});
         f.click("showDeletedSchemas");
         QCOMPARE(f.find<ui::TableCard>("subjects")->key(), u"orders-value"_s);
@@ -86,7 +86,7 @@ private slots:
     void versions_are_compared_and_references_lead_both_ways() {
         SchemasFixture f;
         f.find<QTabWidget>("subjectTabs")->setCurrentIndex(1);
-        QVERIFY(f.text("schemaDiff").contains(u"-       \"type\": \"int\"\n+       \"type\": \"long\""_s));
+        VERIFY_CONTAINS(f.text("schemaDiff"), u"-       \"type\": \"int\"\n+       \"type\": \"long\""_s);
         f.find<QTabWidget>("subjectTabs")->setCurrentIndex(2);
         for (const QString& path : {u"shop.Money/1"_s, u"orders-value/2"_s}) {
             f.settle();
@@ -106,11 +106,11 @@ private slots:
         const QString original = f.text("schemaInput");
         auto* input = f.find<QPlainTextEdit>("schemaInput");
         input->setPlainText(u"{\n\"é\": ?}"_s);
-        QTRY_VERIFY(f.text("schemaProblems").contains(u"line 2"_s));
+        TRY_VERIFY_CONTAINS(f.text("schemaProblems"), u"line 2"_s);
         f.click("goToSchemaError");
         QCOMPARE(input->document()->characterAt(input->textCursor().position()), u'?');
         input->setPlainText(QString(original).replace(u"quantity"_s, u"amount"_s));
-        QTRY_VERIFY(f.text("schemaProblems").contains(u"amount"_s));
+        TRY_VERIFY_CONTAINS(f.text("schemaProblems"), u"amount"_s);
         QVERIFY(!f.find<QPushButton>("submitSchema")->isEnabled());
 
         input->setPlainText(QString(original).replace(u"long"_s, u"double"_s));
@@ -118,7 +118,7 @@ private slots:
         f.click("newSchemaVersion");
         f.click("submitSchema");
         QCOMPARE(f.find<ui::Choice>("schemaVersion")->number(), 3);
-        QVERIFY(f.text("schemaText").contains(u"double"_s));
+        VERIFY_CONTAINS(f.text("schemaText"), u"double"_s);
         QCOMPARE(f.script.schemas.subjects["orders-value"].back().definition.references.size(), 1U);
     }
     void a_subject_gets_its_own_level_and_mode() {
@@ -140,8 +140,8 @@ private slots:
         QCOMPARE(f.find<ui::Choice>("schemaVersion")->number(), 1);
         f.chooseDeletion(4);
         f.click(rig::button(f.window(), u"Delete permanently"_s));
-        QVERIFY(!f.script.schemas.subjects.contains("orders-value"));
-        QVERIFY(f.cluster.navigator().current().path.value(0) != u"orders-value"_s);
+        VERIFY_NOT_CONTAINS(f.script.schemas.subjects, "orders-value");
+        QCOMPARE_NE(f.cluster.navigator().current().path.value(0), u"orders-value"_s);
     }
     void a_production_glue_registry_offers_only_what_is_allowed() {
         api::Context context = support::sample_context("payments");
@@ -164,7 +164,7 @@ private slots:
         f.click(rig::button(f.window(), u"Infer schema"_s));
         QTRY_VERIFY(f.find<QLineEdit>("schemaSubject"));
         QCOMPARE(f.find<QLineEdit>("schemaSubject")->text(), u"orders-value"_s);
-        QVERIFY(f.text("schemaInput").contains(u"\"total\""_s));
+        VERIFY_CONTAINS(f.text("schemaInput"), u"\"total\""_s);
     }
     void topics_are_found_by_name_and_by_the_ids_in_their_records() {
         rig::Context it;
@@ -207,19 +207,22 @@ private slots:
             return api::endangers_schemas(
                 {{api::ConfigResource::topic, topic}, {{"cleanup.policy", policy}}});
         };
-        QVERIFY(endangers("_schemas", "compact,delete") && endangers("_schemas", {}));
-        QVERIFY(!endangers("_schemas", "compact") && !endangers("orders", "delete"));
+        QVERIFY(endangers("_schemas", "compact,delete"));
+        QVERIFY(endangers("_schemas", {}));
+        QVERIFY(!endangers("_schemas", "compact"));
+        QVERIFY(!endangers("orders", "delete"));
     }
     void a_context_keeps_the_registry_secret_until_the_kind_changes() {
         api::Context context{.properties = {{"schema.registry.url", "https://r:8081"}},
                              .secret_keys = {"schema.registry.basic.auth.user.info"}};
         ui::ContextForm form = ui::formOf(context);
-        QVERIFY(form.extra.empty() && ui::contextOf(form, context) == context);
+        VERIFY_EMPTY(form.extra);
+        QCOMPARE(ui::contextOf(form, context), context);
         form.providers = {ui::schemaRegistrySettings().providers.back()};
         form.values[{"glue.registry.name"}] = u"shop"_s;
         context = ui::contextOf(form, context);
-        QVERIFY(context.secret_keys.empty());
-        QVERIFY(context.properties == (api::ClientProperties{{"glue.registry.name", "shop"}}));
+        VERIFY_EMPTY(context.secret_keys);
+        QCOMPARE(context.properties, (api::ClientProperties{{"glue.registry.name", "shop"}}));
     }
     void a_client_uses_its_password_or_else_its_certificate_for_the_registry() {
         api::ClusterRow row;
@@ -231,7 +234,7 @@ private slots:
             access.registry = api::registry_access(row, access);
             const auto text =
                 QString::fromStdString(api::client_config(api::ClientLanguage::java, access).text);
-            QVERIFY(text.contains(u"schema.registry.ssl.truststore.location=/ca.pem"_s));
+            VERIFY_CONTAINS(text, u"schema.registry.ssl.truststore.location=/ca.pem"_s);
             QCOMPARE(text.contains(u"basic.auth.user.info=ann"_s), basic);
             QCOMPARE(text.contains(u"schema.registry.ssl.keystore.location=/app.pem"_s), !basic);
         }

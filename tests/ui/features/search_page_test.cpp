@@ -52,9 +52,11 @@ private slots:
         SearchPageFixture it;
         it.topics->model()->setData(it.topics->model()->index(1, 0), Qt::Unchecked, Qt::CheckStateRole);
         it.search(u"4711"_s);
-        QVERIFY(it.lastScan().topic == "audit" && it.lastScan().contains == "4711");
+        QCOMPARE(it.lastScan().topic, "audit");
+        QCOMPARE(it.lastScan().contains, "4711");
         it.respond(rig::page({rig::record(0, 7, "a", "saw 4711")}, true));
-        QVERIFY(it.lastScan().topic == "orders" && it.lastScan().contains == "4711");
+        QCOMPARE(it.lastScan().topic, "orders");
+        QCOMPARE(it.lastScan().contains, "4711");
         it.respond(rig::page({rig::record(3, 12'345, "b", "order 4711")}, true));
         QCOMPARE(it.sent<api::ScanRecords>().size(), 2U);
         QCOMPARE(rig::columnText(*it.hits, 0), u"audit|orders"_s);
@@ -85,8 +87,8 @@ private slots:
         it.respond(limited);
         it.respond(rig::page({}, true));
         const QString message = it.view.findChild<ui::Banner*>()->message();
-        QVERIFY2(message.contains(u"Could not search audit: No leader"_s), qPrintable(message));
-        QVERIFY2(message.contains(u"more matches in empty."_s), qPrintable(message));
+        VERIFY_CONTAINS(message, u"Could not search audit: No leader"_s);
+        VERIFY_CONTAINS(message, u"more matches in empty."_s);
     }
     void an_expression_uses_the_format_of_each_topic() {
         SearchPageFixture it;

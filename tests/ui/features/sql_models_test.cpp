@@ -23,14 +23,16 @@ private slots:
         model.append(std::vector(ui::SqlResultModel::max_rows - 2, api::SqlResultRow{{"null"}}));
         QCOMPARE(model.rowCount(), 10'000);
         QCOMPARE(model.tabSeparated(0), u"10"_s);
-        QVERIFY(nine.row() == 1 && nine.data() == u"9"_s);
+        QCOMPARE(nine.row(), 1);
+        QCOMPARE_EQ(nine.data(), u"9"_s);
     }
     void large_rows_are_bounded_by_their_size() {
         ui::SqlResultModel model;
         const QAbstractItemModelTester tester(&model);
         model.start({{"TEXT", "STRING"}, {"MISSING", "INTEGER"}});
         for (int i = 0; i < 3; ++i) model.append({{{'"' + std::string(12 << 20, 'x') + '"'}}});
-        QVERIFY(model.rowCount() == 2 && model.received() == 3);
+        QCOMPARE(model.rowCount(), 2);
+        QCOMPARE(model.received(), 3);
     }
     void exports_keep_all_digits_and_mark_tombstones() {
         ui::SqlResultModel model;
@@ -47,7 +49,9 @@ private slots:
         model.append(
             {{{a, "60", "1"}}, {{a, "0", "2"}}, {{b, "0", "5"}}, {{a, "60", "-3"}}, {{b, "0"}, true}});
         const ui::SqlChartData chart = ui::sqlChartData(model, ui::suggestSqlChart(model.columns()));
-        QVERIFY(chart.isTime && chart.lines.size() == 1 && !chart.truncated);
+        QVERIFY(chart.isTime);
+        QCOMPARE(chart.lines.size(), 1);
+        QVERIFY(!chart.truncated);
         QCOMPARE(chart.lines[u"a"_s], (QList<QPointF>{{0, 2}, {60, -3}}));
         QCOMPARE(ui::sqlChartData(model, {0, 2}).bars, (QMap<QString, double>{{u"a"_s, -3}}));
         model.append(std::vector(600, api::SqlResultRow{{a, "0", "1"}}));
@@ -66,10 +70,11 @@ private slots:
         QCOMPARE(cause(), Cause::started_at_end);
         query.rows_in = 10;
         query.drops = {{"LATE", 1, ""}, {"FILTERED", 4, ""}};
-        QVERIFY(ui::sqlVerdict(query).title.endsWith(u"WHERE"));
+        VERIFY_ENDS_WITH(ui::sqlVerdict(query).title, u"WHERE");
         query.emit_final = true;
         query.tasks = {{0, 1000, 60'000}, {1, 0, {}}, {2, 110'000, 120'000}};
-        QVERIFY(cause() == Cause::window_open && ui::sqlVerdict(query).advice.contains(u"partition 2"));
+        QCOMPARE(cause(), Cause::window_open);
+        VERIFY_CONTAINS(ui::sqlVerdict(query).advice, u"partition 2");
         query.drops[1].count = 10;
         QCOMPARE(cause(), Cause::dropped);
         query.rows_out = 1;

@@ -73,11 +73,13 @@ private slots:
         f.cluster.go(u"topic"_s, {u"visits"_s});
         f.settle();
         f.click("Query with SQL");
-        QVERIFY(f.says("SQL is not installed") && f.says("113"));
+        QVERIFY(f.says("SQL is not installed"));
+        QVERIFY(f.says("113"));
         QCOMPARE(f.script.count<api::InstallSql>(), 0);
         f.script.fail_next("Java was not found");
         f.click("Download and install");
-        QVERIFY(f.says("Java was not found") && f.script.count<api::EnableSql>() == 0);
+        QVERIFY(f.says("Java was not found"));
+        QCOMPARE(f.script.count<api::EnableSql>(), 0);
         f.click("Download and install");
         f.cluster.navigator().back();
         f.cluster.navigator().forward();
@@ -85,7 +87,7 @@ private slots:
         QCOMPARE(f.editor()->code().count(u"CREATE STREAM visits"), 1);
         QCOMPARE(f.executed(), "");
         f.click("sqlRun");
-        QVERIFY(f.executed().ends_with("'JSON');SELECT * FROM visits EMIT CHANGES;"));
+        VERIFY_ENDS_WITH(f.executed(), "'JSON');SELECT * FROM visits EMIT CHANGES;");
     }
     void a_wrapped_line_fits_beside_the_line_numbers() {
         QWidget page;
@@ -96,14 +98,15 @@ private slots:
         editor.show();
         editor.setCode(u"BY "_s.repeated(30));
         editor.grab();
-        QVERIFY(editor.document()->firstBlock().layout()->lineAt(0).width() <= editor.viewport()->width());
+        QCOMPARE_LE(editor.document()->firstBlock().layout()->lineAt(0).width(), editor.viewport()->width());
     }
     void a_failed_server_shows_its_log_and_can_be_retried() {
         SqlFixture f;
         f.script.sql.row = {.state = api::SqlRow::State::failed, .problem = "Out of memory", .servers = 2};
         f.script.publish_sql();
         f.settle();
-        QVERIFY(f.says("Out of memory") && f.find<QPlainTextEdit>("sqlLog")->toPlainText().contains(u"INFO"));
+        QVERIFY(f.says("Out of memory"));
+        VERIFY_CONTAINS(f.find<QPlainTextEdit>("sqlLog")->toPlainText(), u"INFO");
         f.click("Try again");
         QCOMPARE(f.last<api::EnableSql>().servers, 2);
         f.cluster.run(u"cluster.connect"_s);
@@ -116,10 +119,11 @@ private slots:
         f.script.sql.results["DEFINE a='😀';"] = {.warnings = {"Unused"}, .variables = {{"a", "1"}}};
         f.script.sql.results["SELECT 'é' FORM s;"].error = {"Expected FROM", 1, 12, "SELECT 'é' FROM s"};
         f.runAll(u"\nDEFINE a='😀'; SELECT 'é' FORM s; SHOW TABLES;"_s);
-        QVERIFY(f.executed().ends_with("FORM s;") && f.last<api::ExecuteSql>().variables.contains("a"));
+        VERIFY_ENDS_WITH(f.executed(), "FORM s;");
+        VERIFY_CONTAINS(f.last<api::ExecuteSql>().variables, "a");
         QVERIFY(f.says("Line 2, column 26: Expected FROM"));
         QCOMPARE(f.editor()->extraSelections().value(0).cursor.selectedText(), u"F"_s);
-        QVERIFY(f.find<QPlainTextEdit>("sqlMessages")->toPlainText().contains(u"Warning: Unused"));
+        VERIFY_CONTAINS(f.find<QPlainTextEdit>("sqlMessages")->toPlainText(), u"Warning: Unused");
         QTextCursor(f.editor()->document()).insertText(u"-- moved"_s);
         f.click("Apply correction");
         QCOMPARE(f.editor()->code(), u"-- moved\nDEFINE a='😀'; SELECT 'é' FROM s; SHOW TABLES;"_s);
@@ -130,7 +134,7 @@ private slots:
         SqlFixture f;
         f.script.sql.rows = {{{R"("eu")", "0", "1.5"}}};
         f.runAll(u"SELECT * FROM revenue EMIT CHANGES; INSERT INTO orders VALUES ('a', 1);"_s);
-        QVERIFY(f.executed().ends_with("1);"));
+        VERIFY_ENDS_WITH(f.executed(), "1);");
         QVERIFY(f.says("✓"));
         f.click("sqlPause");
         f.script.sql.rows = {{{R"("us")", "0", "null"}, true}};
@@ -143,14 +147,15 @@ private slots:
         QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"eu\t0\t1.5"_s);
         f.click("sqlStop");
-        QVERIFY(f.script.sql.cursors.empty());
+        VERIFY_EMPTY(f.script.sql.cursors);
         f.find<QPushButton>("sqlRunAll")->click();
         f.click("sqlStop"); // The response with the cursor has not arrived yet.
-        QVERIFY(f.script.sql.cursors.empty() && f.executed().ends_with("CHANGES;"));
+        VERIFY_EMPTY(f.script.sql.cursors);
+        VERIFY_ENDS_WITH(f.executed(), "CHANGES;");
         ui::SqlRunner(f.cluster, nullptr).run({{"SELECT * FROM orders EMIT CHANGES;"}});
         QCOMPARE(f.script.sql.cursors.size(), 1u);
         f.settle();
-        QVERIFY(f.script.sql.cursors.empty());
+        VERIFY_EMPTY(f.script.sql.cursors);
     }
     void a_query_that_started_at_the_end_can_run_from_the_beginning() {
         SqlFixture f;
@@ -168,17 +173,19 @@ private slots:
     void the_tree_diagnoses_pauses_and_drops_with_dependents() {
         SqlFixture f;
         f.go({u"query"_s, u"CTAS_REVENUE_2"_s});
-        QVERIFY(f.says("Late row: 42") && f.says("&lt;html&gt; is not JSON"));
+        QVERIFY(f.says("Late row: 42"));
+        QVERIFY(f.says("&lt;html&gt; is not JSON"));
         for (QLabel* details : f.window().findChildren<QLabel*>(u"sqlDetails"_s))
             if (details->isVisible()) details->setSelection(0, 5);
         f.go({u"query"_s, u"CTAS_REVENUE_2"_s});
         QVERIFY(f.says("Late row: 42"));
         QVERIFY(f.choose("sqlActions", u"Pause"_s));
         f.go({u"source"_s, u"ENRICHED"_s});
-        QVERIFY(f.choose("sqlActions", u"Drop…"_s) && f.says("DROP TABLE REVENUE"));
+        QVERIFY(f.choose("sqlActions", u"Drop…"_s));
+        QVERIFY(f.says("DROP TABLE REVENUE"));
         QCOMPARE(f.executed(), "PAUSE CTAS_REVENUE_2;");
         f.click("Drop with dependents");
-        QVERIFY(f.executed().ends_with("2;DROP TABLE REVENUE;DROP STREAM ENRICHED;"));
+        VERIFY_ENDS_WITH(f.executed(), "2;DROP TABLE REVENUE;DROP STREAM ENRICHED;");
     }
     void completion_history_and_draft_help_typing_but_store_no_password() {
         SqlFixture f;
@@ -217,7 +224,8 @@ private slots:
     void deleting_the_command_topic_warns() {
         SqlFixture f;
         ui::promptDeleteTopic(f.cluster, {"_confluent-ksql-default__command_topic"}, &f.window());
-        QVERIFY(f.says("SQL servers store their statements") && f.says("to confirm"));
+        QVERIFY(f.says("SQL servers store their statements"));
+        QVERIFY(f.says("to confirm"));
     }
     void a_warning_has_its_position_in_the_editor() {
         SqlFixture f;
@@ -236,11 +244,13 @@ private slots:
         f.go({u"source"_s, u"ORDERS"_s});
         QVERIFY(f.choose("sqlActions", u"Describe"_s));
         QCOMPARE(f.column(1), u"AMOUNT"_s);
-        QVERIFY(f.find<QPlainTextEdit>("sqlMessages")->toPlainText().endsWith(u"…\n"));
+        VERIFY_ENDS_WITH(f.find<QPlainTextEdit>("sqlMessages")->toPlainText(), u"…\n");
         f.go({u"query"_s, u"CSAS_a`b_1"_s});
-        QVERIFY(f.choose("sqlActions", u"Explain"_s) && f.isShown("sqlMessages"));
-        QVERIFY(f.choose("sqlActions", u"Resume"_s) && f.choose("sqlActions", u"Terminate…"_s));
-        QVERIFY(f.executed().ends_with(";EXPLAIN `CSAS_a``b_1`;RESUME `CSAS_a``b_1`;"));
+        QVERIFY(f.choose("sqlActions", u"Explain"_s));
+        QVERIFY(f.isShown("sqlMessages"));
+        QVERIFY(f.choose("sqlActions", u"Resume"_s));
+        QVERIFY(f.choose("sqlActions", u"Terminate…"_s));
+        VERIFY_ENDS_WITH(f.executed(), ";EXPLAIN `CSAS_a``b_1`;RESUME `CSAS_a``b_1`;");
         f.click("Terminate");
         QCOMPARE(f.last<api::ExecuteSql>().statement, "TERMINATE `CSAS_a``b_1`;");
     }
@@ -254,15 +264,18 @@ private slots:
         f.script.publish_sql();
         // The bridge announces the row before it delivers the response, so Cancel comes between them.
         const auto cancel = [&f] {
-            QVERIFY(f.says("Compiling") && f.isShown("sqlProgress"));
+            QVERIFY(f.says("Compiling"));
+            QVERIFY(f.isShown("sqlProgress"));
             QCOMPARE(f.find<QProgressBar>("sqlProgress")->value(), 40);
             rig::button(f.window(), u"Cancel"_s)->click();
         };
         connect(&f.cluster.bridge(), &ui::SessionBridge::clusterChanged, this, cancel,
                 Qt::SingleShotConnection);
         f.settle();
-        QVERIFY(f.script.count<api::CancelSqlInstall>() == 1 && f.script.count<api::EnableSql>() == 0);
-        QVERIFY(f.says("SQL is off") && !f.isShown("sqlProgress"));
+        QCOMPARE(f.script.count<api::CancelSqlInstall>(), 1);
+        QCOMPARE(f.script.count<api::EnableSql>(), 0);
+        QVERIFY(f.says("SQL is off"));
+        QVERIFY(!f.isShown("sqlProgress"));
     }
     void servers_can_be_added_and_turned_off() {
         SqlFixture f;
@@ -274,7 +287,8 @@ private slots:
         f.click("sqlScale");
         QCOMPARE(f.script.sql.row.servers, 3);
         f.click("enableSql");
-        QVERIFY(f.says("SQL is off") && !f.isShown("sqlScale"));
+        QVERIFY(f.says("SQL is off"));
+        QVERIFY(!f.isShown("sqlScale"));
     }
     void export_writes_a_private_file() {
         SqlFixture f;
@@ -287,7 +301,8 @@ private slots:
             QFile file(folder.filePath(u"result"_s));
             const std::unique_ptr<QFileDialog> dialog(f.window().findChild<QFileDialog*>());
             emit dialog->fileSelected(file.fileName());
-            QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().endsWith(end));
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            VERIFY_ENDS_WITH(file.readAll(), end);
             QVERIFY(!file.permissions().testFlag(QFile::ReadOther));
         }
     }

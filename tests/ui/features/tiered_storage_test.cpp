@@ -57,15 +57,15 @@ private slots:
         dialog.draft().setName(u"tiered-wizard-test"_s);
         press(dialog, u"Tiered storage"_s);
         press(dialog, u"Refuse writes on a full volume"_s);
-        QVERIFY(dialog.clusterLayout().tiered_storage == api::RemoteStoreConfig());
+        QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig());
         field<QComboBox>(dialog, u"Remote store"_s)->setCurrentIndex(1);
-        QVERIFY(dialog.findChild<QPushButton*>(u"create"_s)->toolTip().contains(u"absolute path"));
+        VERIFY_CONTAINS(dialog.findChild<QPushButton*>(u"create"_s)->toolTip(), u"absolute path");
         dialog.draft().addBroker(0);
         field<QComboBox>(dialog, u"Remote store"_s)->setCurrentIndex(2);
         field<QLineEdit>(dialog, u"Bucket"_s)->setText(u"archive/kafka"_s);
         dialog.draft().undo();
         press(dialog, u"Single broker"_s);
-        QVERIFY(dialog.clusterLayout().tiered_storage == api::RemoteStoreConfig{"s3://archive/kafka"});
+        QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig{"s3://archive/kafka"});
         QVERIFY(dialog.clusterLayout().enforce_volume_size);
         press(dialog, u"Tiered storage"_s);
         QVERIFY(!dialog.clusterLayout().tiered_storage);
@@ -106,7 +106,7 @@ private slots:
                                                            {"local.retention.ms", "10000"},
                                                            {"segment.ms", "5000"},
                                                            {"segment.bytes", "1048576"}};
-        QVERIFY(dialog.command().configs == expected);
+        QCOMPARE(dialog.command().configs, expected);
         field<QComboBox>(dialog, u"Cleanup policy"_s)->setCurrentIndex(1);
         QCOMPARE(dialog.command().configs.size(), 1U);
     }
@@ -117,11 +117,11 @@ private slots:
         press(f.window(), u"Enable tiering…"_s);
         f.find<QComboBox>("local.retention.ms")->setEditText(u"soon"_s);
         press(f.window(), u"Enable tiering"_s);
-        QVERIFY(lastChanges(f).empty());
+        VERIFY_EMPTY(lastChanges(f));
         f.find<QComboBox>("local.retention.ms")->setEditText(u"1 min"_s);
         press(f.window(), u"Enable tiering"_s);
-        QVERIFY(
-            (lastChanges(f) == Changes{{"remote.storage.enable", "true"}, {"local.retention.ms", "60000"}}));
+        QCOMPARE(lastChanges(f),
+                 (Changes{{"remote.storage.enable", "true"}, {"local.retention.ms", "60000"}}));
     }
 
     void disabling_says_how_many_records_are_lost_and_waits_for_confirmation() {
@@ -129,11 +129,11 @@ private slots:
         support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
         press(f.window(), u"Disable tiering…"_s);
         QVERIFY(shows(*f.find<QDialog>("confirmDeletion"), ui::format::number(2'300'000)));
-        QVERIFY(lastChanges(f).empty());
+        VERIFY_EMPTY(lastChanges(f));
         press(f.window(), u"Delete remote data"_s);
-        QTRY_VERIFY_WITH_TIMEOUT((lastChanges(f) == Changes{{"remote.storage.enable", "false"},
-                                                            {"remote.log.delete.on.disable", "true"}}),
-                                 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            lastChanges(f),
+            (Changes{{"remote.storage.enable", "false"}, {"remote.log.delete.on.disable", "true"}}), 30'000);
     }
 
     void disabling_gives_no_count_while_a_partition_is_offline() {
@@ -198,7 +198,7 @@ private slots:
         support::settle(f);
         const ui::DataTable& table = *rig::tableNamed(f.window(), u"Volumes"_s);
         QTRY_COMPARE(rig::columnText(table, 1), u"Full: writes are refused|Has space|Has space"_s);
-        QVERIFY(rig::columnText(table, 4).section(u'|', 0, 0).startsWith(u"100"_s));
+        VERIFY_STARTS_WITH(rig::columnText(table, 4).section(u'|', 0, 0), u"100"_s);
     }
 
     void the_volume_switch_follows_the_cluster_and_a_full_volume_offers_to_grow() {

@@ -67,14 +67,14 @@ private slots:
         QCOMPARE(rig::columnText(*table, 3), u"—|—|—|—|1000|1000"_s);
         reset->click();
         const std::vector<api::GroupOffset> expected{{"orders", 1, 1'000}, {"orders", 2, 1'000}};
-        QVERIFY(it.sent<api::ResetGroup>().at(0).second.offsets == expected);
+        QCOMPARE(it.sent<api::ResetGroup>().at(0).second.offsets, expected);
     }
     void lags_use_digit_grouping_but_offsets_do_not() {
         ConsumedTopics it;
         const ui::ResetGroupDialog dialog(*it.cluster, it.billing);
         const ui::DataTable* table = rig::tableNamed(dialog, u"Before and after"_s);
         QCOMPARE(rig::columnText(*table, 2), u"1000|—|—|24000|23000|—"_s);
-        QVERIFY(rig::columnText(*table, 4).startsWith(u"24\u202f000|"_s));
+        VERIFY_STARTS_WITH(rig::columnText(*table, 4), u"24\u202f000|"_s);
     }
 };
 

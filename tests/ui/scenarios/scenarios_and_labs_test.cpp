@@ -157,25 +157,34 @@ private slots:
     void a_file_runs_only_after_approval_and_shows_its_failed_check() {
         QVERIFY(openScenario(u"failing"_s,
                              "[{shell: touch ran}]\nchecks: {commands: [{name: Totals, shell: exit 7}]}"));
-        QVERIFY(press("runScenario") && shows("touch ran"));
+        QVERIFY(press("runScenario"));
+        QVERIFY(shows("touch ran"));
         QVERIFY(!QFile::exists(dir_.filePath(u"ran"_s)));
-        QVERIFY(press("approveFile") && shows("Failed: Totals") && shows("code 7") && hasReport());
+        QVERIFY(press("approveFile"));
+        QVERIFY(shows("Failed: Totals"));
+        QVERIFY(shows("code 7"));
+        QVERIFY(hasReport());
         QVERIFY(QFile::exists(dir_.filePath(u"ran"_s)));
         QCOMPARE(verdict(), u"Failed"_s);
         QCOMPARE(support::inaccessibleControls(*window_), QStringList());
         write(u"failing.yaml"_s, "version: 1\nsteps: [{wait: soon}]");
-        QVERIFY(press("runScenario") && shows("failing.yaml:2"));
+        QVERIFY(press("runScenario"));
+        QVERIFY(shows("failing.yaml:2"));
     }
 
     void a_run_survives_a_language_change_and_stop_heals_its_faults() {
         QVERIFY(openScenario(u"long"_s, "[{run: disk slow 1}, {wait: 10min}]"));
-        QVERIFY(press("runScenario") && press("approveFile") && shows("Step 2 of 2"));
+        QVERIFY(press("runScenario"));
+        QVERIFY(press("approveFile"));
+        QVERIFY(shows("Step 2 of 2"));
         rebuildWindow();
         QTRY_COMPARE(window_->currentCluster()->bridge().faults().size(), 1U);
-        QVERIFY(press("stopScenario") && hasReport());
+        QVERIFY(press("stopScenario"));
+        QVERIFY(hasReport());
         QCOMPARE(verdict(), u"Invalid"_s);
         QTRY_VERIFY(window_->currentCluster()->bridge().faults().empty());
-        QVERIFY(press("saveFaults") && shows("No fault was injected"));
+        QVERIFY(press("saveFaults"));
+        QVERIFY(shows("No fault was injected"));
     }
 
     void saved_faults_run_on_a_temporary_cluster() {
@@ -202,7 +211,7 @@ private slots:
                 file));
         for (const auto part :
              {"--drop-response"_L1, "fault-rule remove"_L1, "broker freeze 2"_L1, "Result: passed"_L1})
-            QVERIFY2(output.contains(part), qPrintable(output));
+            VERIFY_CONTAINS(output, part);
     }
 
     void faults_become_steps_with_the_waits_between_them() {
@@ -225,8 +234,8 @@ private slots:
         QCOMPARE(
             ui::recordedFaultSteps(events, *api::preset("ha"), 0, 925'000).join(u'|').remove(u'"'),
             u"run: az cut b|wait: 2.5s|run: power-loss --yes|wait: 40s|run: az heal b|wait: 1s|run: heal|wait: 30s|{run: maintenance, timeout: 30min}|wait: 1s|run: power-loss --yes a|wait: 4s|run: heal"_s);
-        QVERIFY(ui::recordedScenario(u"version: 1\nusers:\n  - name: a\nacls: []\n"_s, {}, {})
-                    .startsWith("version: 1\nacls: []\nsteps:"_L1));
+        VERIFY_STARTS_WITH(ui::recordedScenario(u"version: 1\nusers:\n  - name: a\nacls: []\n"_s, {}, {}),
+                           "version: 1\nacls: []\nsteps:"_L1);
     }
 
     void the_built_in_scenarios_are_translated() {
@@ -240,21 +249,35 @@ private slots:
 
     void a_lab_is_left_resumed_and_finished() {
         const QString file = write(u"lab.yaml"_s, small_lab);
-        QVERIFY(press("welcomeLabs") && startLab(file));
+        QVERIFY(press("welcomeLabs"));
+        QVERIFY(startLab(file));
         QCOMPARE(support::inaccessibleControls(*window_), QStringList());
-        QVERIFY(press("labChoice") && press("labHint") && shows("A clue"));
+        QVERIFY(press("labChoice"));
+        QVERIFY(press("labHint"));
+        QVERIFY(shows("A clue"));
         rebuildWindow();
-        QVERIFY(shows("Your answer: Wrong") && press("labTerminal"));
+        QVERIFY(shows("Your answer: Wrong"));
+        QVERIFY(press("labTerminal"));
         shell(QApplication::clipboard()->text() + u" && ripariumctl topic create one"_s);
-        QVERIFY(shows("4242") && shows("Not quite") && shows("The reason") && press("labLeave"));
-        QVERIFY(window_->openClusters().clusters().empty());
+        QVERIFY(shows("4242"));
+        QVERIFY(shows("Not quite"));
+        QVERIFY(shows("The reason"));
+        QVERIFY(press("labLeave"));
+        VERIFY_EMPTY(window_->openClusters().clusters());
         QVERIFY(eventually([&] { return !ui::CtlProcess::of(window_->openClusters()).isRunning(); }));
         window_->navigator().go({QString(), u"labs"_s, {file}});
-        QVERIFY(shows("Steps done: 1 of 2") && press("startLab", file) && shows("Create two"));
-        QVERIFY(press("labShow") && shows("ripariumctl topic create two") && press("labNext"));
-        QVERIFY(press("labChoice") && shows("You were right") && press("labNext"));
-        QVERIFY(shows("Correct answers: 1 of 1") && shows("Finished, 1 of 1 correct"));
-        QVERIFY(window_->openClusters().clusters().empty());
+        QVERIFY(shows("Steps done: 1 of 2"));
+        QVERIFY(press("startLab", file));
+        QVERIFY(shows("Create two"));
+        QVERIFY(press("labShow"));
+        QVERIFY(shows("ripariumctl topic create two"));
+        QVERIFY(press("labNext"));
+        QVERIFY(press("labChoice"));
+        QVERIFY(shows("You were right"));
+        QVERIFY(press("labNext"));
+        QVERIFY(shows("Correct answers: 1 of 1"));
+        QVERIFY(shows("Finished, 1 of 1 correct"));
+        VERIFY_EMPTY(window_->openClusters().clusters());
     }
 
     void a_lab_can_be_left_while_its_card_is_resized() {
@@ -266,7 +289,8 @@ private slots:
         QTest::mousePress(handle, Qt::LeftButton, {}, separator);
         QTest::mouseMove(handle, separator + QPoint(5, 0));
         QVERIFY(eventually([&] { return card->width() != width; }));
-        QVERIFY(press("labLeave") && eventually([&] { return !card; }));
+        QVERIFY(press("labLeave"));
+        QVERIFY(eventually([&] { return !card; }));
         QTest::mouseMove(handle, separator - QPoint(40, 0));
         QTest::mouseRelease(handle, Qt::LeftButton, {}, separator - QPoint(40, 0));
         QVERIFY(eventually([&] { return window_->centralWidget()->width() == window_->width(); }));
@@ -276,7 +300,7 @@ private slots:
         window_->restoreSession();
         QVERIFY(startLab(write(u"closed.yaml"_s, small_lab)));
         const QString folder = window_->currentCluster()->dataDir();
-        QVERIFY(window_->openClusters().recent().all().empty());
+        VERIFY_EMPTY(window_->openClusters().recent().all());
         QVERIFY(window_->close());
         window_.reset();
         QCOMPARE(QSettings().value("session/open"_L1).toStringList(), QStringList());
@@ -295,7 +319,7 @@ private slots:
         const QTextEdit* view =
             ui::makeLabMarkdown(u"**a** ![b](/etc/secret) [c](file:secret) <img src=x>"_s, window_.get());
         QCOMPARE(view->toPlainText().simplified(), u"a c <img src=x>"_s);
-        QVERIFY(!view->toHtml().contains("secret"_L1));
+        VERIFY_NOT_CONTAINS(view->toHtml(), "secret"_L1);
     }
 };
 

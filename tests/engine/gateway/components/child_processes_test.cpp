@@ -85,10 +85,11 @@ private slots:
     void a_program_gets_its_input_and_returns_its_output() {
         const std::string input(3 << 20, 'x');
         const auto result = ShellScript("cat; echo \"problem$HOME\" >&2; exit 3").run(input).value();
-        QVERIFY(result.output == input);
+        QCOMPARE(result.output, input);
         QCOMPARE(result.error_output, "problem\n");
         QCOMPARE(result.exit_code, 3);
-        QVERIFY(!result.timed_out && !result.output_truncated);
+        QVERIFY(!result.timed_out);
+        QVERIFY(!result.output_truncated);
         QCOMPARE(ShellScript("kill -SEGV $$").run(input)->exit_code, 128 + SIGSEGV);
     }
 
@@ -98,7 +99,7 @@ private slots:
         QVERIFY(result.output_truncated);
         QCOMPARE(result.output.size(), 4U << 20);
         QCOMPARE(result.error_output.size(), 64U << 10);
-        QVERIFY(result.error_output.ends_with("end\n"));
+        VERIFY_ENDS_WITH(result.error_output, "end\n");
     }
 
     void a_missing_program_is_an_error() {
@@ -169,7 +170,8 @@ private slots:
                 for (;;) ::pause();
             });
             QTRY_VERIFY_WITH_TIMEOUT(script.is_alive("ready"), 30000);
-            QVERIFY(script.is_alive("child") && script.is_alive("daemon"));
+            QVERIFY(script.is_alive("child"));
+            QVERIFY(script.is_alive("daemon"));
         }
         QTRY_VERIFY_WITH_TIMEOUT(!script.is_alive("ready") && !script.has_descendants(), 30000);
         if (supervised) QCOMPARE(script.read("saved"), "yes");
@@ -181,7 +183,7 @@ private slots:
             const components::Supervisor supervisor(script.supervised());
             QVERIFY(supervisor.wait_until_ready(60s, {}));
             QCOMPARE(std::to_string(supervisor.status().pid), script.read("ready"));
-            QVERIFY(supervisor.status().memory_bytes > 0);
+            QCOMPARE_GT(supervisor.status().memory_bytes, 0);
         }
         QCOMPARE(script.read("saved"), "yes");
         QTRY_VERIFY(!script.has_descendants());
@@ -209,8 +211,8 @@ private slots:
         const ShellScript script("echo first; printf 'no luck' >&2; exit 4");
         const auto started = std::chrono::steady_clock::now();
         const components::Supervisor supervisor(script.supervised());
-        QTRY_VERIFY_WITH_TIMEOUT(supervisor.status().restarts >= 2, 30000);
-        QVERIFY(std::chrono::steady_clock::now() - started >= 750ms);
+        QTRY_COMPARE_GE_WITH_TIMEOUT(supervisor.status().restarts, 2, 30000);
+        QCOMPARE_GE(std::chrono::steady_clock::now() - started, 750ms);
         QCOMPARE(supervisor.wait_until_ready(0s, {}).error().detail,
                  "script exited with code 4. Its last output was \"no luck\".");
         QCOMPARE(supervisor.recent_output().at(0), "first");

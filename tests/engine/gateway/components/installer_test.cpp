@@ -66,7 +66,8 @@ for name in ('one', 'two'):
         QCOMPARE(unpacked.load(), 1);
         QVERIFY(components::is_installed(component, cache_));
         const components::CacheLayout layout(component, cache_);
-        QVERIFY(exists(layout.packages / "one.py") && exists(layout.packages / "two.py"));
+        QVERIFY(exists(layout.packages / "one.py"));
+        QVERIFY(exists(layout.packages / "two.py"));
 
         components::Component updated = component;
         updated.requirements = "three==1";
@@ -92,17 +93,17 @@ for name in ('one', 'two'):
         const auto shown = [&](const char* member) {
             return base::text_at(call("ListComponents", "{}").at("components").at(0).as_object(), member);
         };
-        QVERIFY(call("InstallComponent").empty());
+        VERIFY_EMPTY(call("InstallComponent"));
         QCOMPARE(shown("state"), "INSTALLING");
-        QVERIFY(call("CancelComponentInstall").empty());
+        VERIFY_EMPTY(call("CancelComponentInstall"));
         QTRY_COMPARE_WITH_TIMEOUT(shown("state"), "NOT_INSTALLED", 30000);
         QCOMPARE(shown("error"), "");
 
-        QVERIFY(call("InstallComponent").empty());
+        VERIFY_EMPTY(call("InstallComponent"));
         QTRY_VERIFY_WITH_TIMEOUT(shown("error").starts_with("Cannot download"), 60000);
         const std::filesystem::path downloads = components::default_cache_folder() / "aws-emulator";
         QVERIFY(exists(downloads));
-        QVERIFY(call("RemoveComponent").empty());
+        VERIFY_EMPTY(call("RemoveComponent"));
         QVERIFY(!exists(downloads));
         QCOMPARE(base::text_at(call("InstallComponent", R"({"name": "other"})"), "__type"),
                  "ResourceNotFoundException");

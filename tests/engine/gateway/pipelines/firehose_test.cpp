@@ -75,14 +75,14 @@ class FirehoseTest : public QObject {
 private slots:
     void a_key_has_the_default_prefix_the_version_and_the_extension() {
         const std::string key = firehose_key(R"("Prefix": "raw/", "CompressionFormat": "GZIP")");
-        QVERIFY2(key.starts_with("raw/2024/07/04/12/orders-2-2024-07-04-12-05-06-"), key.c_str());
+        VERIFY_STARTS_WITH(key, "raw/2024/07/04/12/orders-2-2024-07-04-12-05-06-");
         QCOMPARE(key.substr(47 + 36), ".gz");
-        QVERIFY(firehose_key(R"("CompressionFormat": "GZIP", "FileExtension": ".json")").ends_with(".json"));
+        VERIFY_ENDS_WITH(firehose_key(R"("CompressionFormat": "GZIP", "FileExtension": ".json")"), ".json");
     }
     void keys_of_one_second_sort_in_delivery_order() {
         for (std::uint64_t i = 1; i < 20; ++i)
-            QVERIFY(firehose_key("", Output::data, firehose_noon + std::int64_t(i) - 1, i) <
-                    firehose_key("", Output::data, firehose_noon + std::int64_t(i), i + 1));
+            QCOMPARE_LT(firehose_key("", Output::data, firehose_noon + std::int64_t(i) - 1, i),
+                        firehose_key("", Output::data, firehose_noon + std::int64_t(i), i + 1));
     }
     void prefix_expressions_are_evaluated() {
         const std::string members =
@@ -156,7 +156,7 @@ private slots:
         buffer.drop(0);
         buffer.next_step(settings, buffer_start);
         QCOMPARE(buffer.bytes(), 1U);
-        QVERIFY(!buffer.take_flush().offsets.contains(0));
+        VERIFY_NOT_CONTAINS(buffer.take_flush().offsets, 0);
     }
     void an_oversized_record_goes_to_the_error_output_in_its_turn() {
         const pipelines::DeliverySettings settings = firehose_settings(lambda_processor()).value();
@@ -168,7 +168,7 @@ private slots:
         QCOMPARE(buffer.next_step(settings, buffer_start), BufferStep::flush);
         pipelines::Flush flush = buffer.take_flush();
         QCOMPARE(flush.content(Output::data).bytes, "A");
-        QVERIFY(flush.content(Output::errors).bytes.find("RecordSizeLimitExceeded") != std::string::npos);
+        VERIFY_CONTAINS(flush.content(Output::errors).bytes, "RecordSizeLimitExceeded");
         QCOMPARE(flush.offsets[0].last, 1);
     }
     void empty_records_cannot_overflow_an_event() {
@@ -177,8 +177,8 @@ private slots:
         buffer.add(std::vector<FirehoseRecord>(30'000, {31'999, 1LL << 62, firehose_noon, "xy"}),
                    buffer_start);
         QCOMPARE(buffer.next_step(settings, buffer_start), BufferStep::transform);
-        QVERIFY(
-            transformation_event({"i", "s", "r", "cluster"}, buffer.transformation_batch(settings)).size() <
+        QCOMPARE_LT(
+            transformation_event({"i", "s", "r", "cluster"}, buffer.transformation_batch(settings)).size(),
             pipelines::max_payload_bytes);
     }
     void each_record_of_a_response_has_its_own_outcome() {
@@ -215,7 +215,8 @@ private slots:
         SpoolFolder folder;
         {
             pipelines::Spool spool(folder.disk, folder.path);
-            QVERIFY(spool.append({"a", ""}, 1) && spool.append({"c"}, 2));
+            QVERIFY(spool.append({"a", ""}, 1));
+            QVERIFY(spool.append({"c"}, 2));
         }
         QVERIFY(folder.disk.power_loss(folder.root));
         {
@@ -260,7 +261,7 @@ private slots:
         overwrite_spool(folder.path / std::string(20, '0'), 0, std::string(30, '\0'));
         pipelines::Spool second(folder.real, folder.path), third(folder.real, folder.path);
         QCOMPARE(drain_spool(second), "3=d ");
-        QVERIFY(second.take_losses().empty());
+        VERIFY_EMPTY(second.take_losses());
         overwrite_spool(folder.path / "delivered", 0, "7");
         QCOMPARE(drain_spool(third), "2=c 3=d ");
     }

@@ -80,12 +80,12 @@ private slots:
         Batcher batcher({2, 1 << 20, milliseconds(500)});
         QVERIFY(!batcher.closes_at());
         batcher.add(order_at(0, 0), lambda_test_start);
-        QVERIFY(batcher.closes_at() == lambda_test_start + milliseconds(500));
+        QCOMPARE(batcher.closes_at(), lambda_test_start + milliseconds(500));
         batcher.add(order_at(1, 0), lambda_test_start + milliseconds(100));
         batcher.add(order_at(0, 1), lambda_test_start + milliseconds(200));
-        QVERIFY(batcher.closes_at() == lambda_test_start);
+        QCOMPARE(batcher.closes_at(), lambda_test_start);
         QCOMPARE(offset_ranges(batcher.take().records), "orders-0: 0, orders-1: 0");
-        QVERIFY(batcher.closes_at() == lambda_test_start + milliseconds(700));
+        QCOMPARE(batcher.closes_at(), lambda_test_start + milliseconds(700));
     }
 
     void anEventNeverExceedsTheLimitAndALargerRecordIsAlone() {
@@ -141,16 +141,16 @@ private slots:
         RetryPlan plan({.max_retries = 0, .has_destination = true});
         plan.start(orders_up_to(1));
         plan.on_unavailable(lambda_test_start);
-        QVERIFY(plan.not_before() == lambda_test_start + milliseconds(100));
+        QCOMPARE(plan.not_before(), lambda_test_start + milliseconds(100));
         for (int i = 0; i < 100; ++i) plan.on_unavailable(lambda_test_start);
-        QVERIFY(plan.not_before() == lambda_test_start + milliseconds(5000));
+        QCOMPARE(plan.not_before(), lambda_test_start + milliseconds(5000));
         QVERIFY(!plan.next(0).discard);
     }
 
     void onlyExpiredRecordsGoToTheDestination() {
         RetryPlan plan({.max_record_age_s = 60, .has_destination = true});
         plan.start(orders_up_to(4));
-        QVERIFY(plan.next(62'000).discard == DiscardReason::record_age_exceeded);
+        QCOMPARE(plan.next(62'000).discard, DiscardReason::record_age_exceeded);
         QCOMPARE(offset_ranges(plan.next(62'000).records), "orders-0: 0-1");
         plan.on_finished(2);
         QVERIFY(!plan.next(62'000).discard);
@@ -190,7 +190,7 @@ private slots:
             Offsets expected;
             for (const auto& [number, end] : ends)
                 expected[{"orders", number}] = unfinished[number].empty() ? end : *unfinished[number].begin();
-            QVERIFY(batcher.committable(plan.unfinished()) == expected);
+            QCOMPARE(batcher.committable(plan.unfinished()), expected);
         }
     }
 
@@ -201,9 +201,10 @@ private slots:
         };
         for (const char* none :
              {"", "null\n", "{}", R"({"batchItemFailures":null})", R"({"batchItemFailures":[]})"})
-            QVERIFY(failures(none).value() == std::vector({false, false}));
-        QVERIFY(failures(R"({"batchItemFailures":[{"itemIdentifier":{"partition":"orders-0","offset":1}}]})")
-                    .value() == std::vector({false, true}));
+            QCOMPARE(failures(none).value(), std::vector({false, false}));
+        QCOMPARE(failures(R"({"batchItemFailures":[{"itemIdentifier":{"partition":"orders-0","offset":1}}]})")
+                     .value(),
+                 std::vector({false, true}));
         for (const char* garbage :
              {"<html>", "[]", R"({"batchItemFailures":1})", R"({"batchItemFailures":[1]})",
               R"({"batchItemFailures":[{"itemIdentifier":{"partition":"orders-0"}}]})",
@@ -260,18 +261,19 @@ private slots:
         for (int i = 0; i < 7; ++i)
             monitor.add_batch({.offsets = std::to_string(i), .error = "failed"},
                               {std::string(6 << 20, 'x'), {}, {}});
-        QVERIFY(!monitor.content(203) && monitor.content(204) && monitor.content(208));
+        QVERIFY(!monitor.content(203));
+        QVERIFY(monitor.content(204));
+        QVERIFY(monitor.content(208));
     }
 
     void aCommandThatFailsOrHangsIsAFunctionError() {
         const Invocation echoed =
             *invoke_locally({.command = "cat; echo $AWS_LAMBDA_FUNCTION_NAME $AWS_REGION >&2"});
         QCOMPARE(echoed.payload + echoed.function_error + echoed.log, "{}orders eu-west-1\n");
-        QVERIFY(invoke_locally({.command = "kill -9 $$"})->payload.find("Runtime.ExitError") !=
-                std::string::npos);
+        VERIFY_CONTAINS(invoke_locally({.command = "kill -9 $$"})->payload, "Runtime.ExitError");
         const Invocation hung = *invoke_locally({.command = "exec sleep 600", .timeout = milliseconds(20)});
         QCOMPARE(hung.function_error, "Unhandled");
-        QVERIFY(hung.payload.find("Sandbox.Timedout") != std::string::npos);
+        VERIFY_CONTAINS(hung.payload, "Sandbox.Timedout");
     }
 
     void aFunctionThatIsBlockedOrUnreachableIsNotRun() {

@@ -23,14 +23,14 @@ private Q_SLOTS:
 
     void a_clean_election_changes_only_the_epoch() {
         Progress progress = behind();
-        QVERIFY(progress.apply(next_epoch_from(80), losses_) == Outcome::refetch);
-        QVERIFY((progress.committable() == pipelines::StoredPosition{50, 2, 100}));
-        QVERIFY(losses_.empty());
+        QCOMPARE(progress.apply(next_epoch_from(80), losses_), Outcome::refetch);
+        QCOMPARE(progress.committable(), (pipelines::StoredPosition{50, 2, 100}));
+        VERIFY_EMPTY(losses_);
     }
 
     void a_truncation_after_the_position_loses_unread_records() {
         Progress progress = behind();
-        QVERIFY(progress.apply(next_epoch_from(70), losses_) == Outcome::refetch);
+        QCOMPARE(progress.apply(next_epoch_from(70), losses_), Outcome::refetch);
         QCOMPARE(progress.position().offset, 50);
         QCOMPARE(losses_.at(0).count, 10);
     }
@@ -38,27 +38,27 @@ private Q_SLOTS:
     void a_truncation_before_the_position_rewinds_once_the_accepted_records_are_processed() {
         Progress progress = behind();
         progress.accept_record(50, losses_);
-        QVERIFY(progress.apply(next_epoch_from(20), losses_) == Outcome::draining);
+        QCOMPARE(progress.apply(next_epoch_from(20), losses_), Outcome::draining);
         QCOMPARE(progress.committable().leader_epoch, 1);
         QCOMPARE(progress.lag(100), 81);
 
         progress.set_processed(51);
-        QVERIFY(progress.apply(next_epoch_from(20), losses_) == Outcome::rewound);
+        QCOMPARE(progress.apply(next_epoch_from(20), losses_), Outcome::rewound);
         QCOMPARE(progress.committable().offset, 20);
         QCOMPARE(losses_.at(0).count + losses_.at(1).count, 29);
     }
 
     void a_position_without_an_epoch_beyond_the_end_goes_to_the_log_start() {
         Progress progress({"orders", 0}, {50});
-        QVERIFY(progress.apply({.leader_epoch = 2, .log_start = 5, .high_watermark = 30}, losses_) ==
-                Outcome::rewound);
+        QCOMPARE(progress.apply({.leader_epoch = 2, .log_start = 5, .high_watermark = 30}, losses_),
+                 Outcome::rewound);
         QCOMPARE(progress.position().offset, 5);
     }
 
     void only_the_part_of_a_gap_below_the_log_start_is_a_loss() {
         Progress progress = behind();
-        QVERIFY(progress.apply({.leader_epoch = 1, .log_start = 60, .high_watermark = 80}, losses_) ==
-                Outcome::confirmed);
+        QCOMPARE(progress.apply({.leader_epoch = 1, .log_start = 60, .high_watermark = 80}, losses_),
+                 Outcome::confirmed);
         progress.accept_record(65, losses_);
         progress.accept_end(80, losses_);
         QCOMPARE(losses_.at(0).count, 10);
