@@ -1,6 +1,6 @@
 // riparium_screenshots FOLDER FRAMES: takes the pictures of the README and the user guide, and saves the
 // frames of the README's animation in the folder FRAMES. The window runs without a display, on a real cluster
-// with load generators. tests/screenshots builds and runs it.
+// with load generators. tests/screenshots --docs builds and runs it.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"

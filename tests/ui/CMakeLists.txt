@@ -60,7 +60,7 @@ add_dependencies(ui_tests ripariumctl) # It runs the scenarios and labs.
 add_executable(riparium_reference EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/reference/reference.cpp")
 target_link_libraries(riparium_reference PRIVATE riparium_real_window riparium_ui_test_support)
 
-# Takes the screenshots of the README and the user guide; see tests/screenshots.
+# Takes the screenshots of the README and the user guide; see tests/screenshots --docs.
 add_executable(riparium_screenshots EXCLUDE_FROM_ALL "${CMAKE_SOURCE_DIR}/tests/support/screenshots.cpp")
 target_link_libraries(riparium_screenshots PRIVATE riparium_real_window)
 
