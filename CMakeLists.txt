@@ -5,6 +5,7 @@ project(Riparium VERSION 1.0.0 LANGUAGES CXX
 option(RIPARIUM_UI "Build the window (Qt Widgets)" ON)
 option(RIPARIUM_TESTS "Build the tests" ON)
 option(RIPARIUM_UNITY "Compile several small sources together" ON)
+option(RIPARIUM_CCACHE "Use ccache if it is installed" OFF)
 option(RIPARIUM_WERROR "Warnings are errors" OFF)
 option(RIPARIUM_INVARIANTS "Cores check their invariants after every step" OFF)
 option(RIPARIUM_HARDEN "Compile and link with hardening flags" OFF)

@@ -1,5 +1,6 @@
 # Compiler settings and the three target kinds of the project: engine libraries, window libraries, tests.
 include(GNUInstallDirs)
+include(CompilerJobs)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -19,11 +20,8 @@ add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual
                     -Wimplicit-fallthrough -Wno-missing-field-initializers)
 # Asserts name their file from the root of the sources: the same program wherever the clone lies.
 add_compile_options("-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=")
-# A compiler that collects no garbage below a GiB is a tenth faster; it needs that much for each job.
-cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
-cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-math(EXPR memory "${memory} / ${cores}")
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory GREATER 2500)
+# A compiler that collects no garbage below a GiB is a tenth faster. packaging/jobs allows for that memory.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_compile_options(--param=ggc-min-heapsize=1048576)
 endif()
 if(RIPARIUM_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU) # GCC takes a source read together with others for a header.

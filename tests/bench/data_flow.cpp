@@ -1,7 +1,7 @@
 // Measures the window's event-loop gap on the Data flow page with 200 nodes. The window and Graphviz are
 // real, and the session is scripted. Every poll changes all rates and one edge, so the graph is also laid out
 // again.
-//   cmake --build build/release --target riparium_flow_bench
+//   packaging/build riparium_flow_bench
 //   xvfb-run -a -s '-screen 0 1440x900x24' build/release/bin/riparium_flow_bench
 
 #include "support/flow_scenes.h"

@@ -31,7 +31,7 @@ class Overlay:
             place.write_text(text)
         self.moved[str(path)] = str(place)
 
-    def programs(self, paths):
+    def programs(self, paths, jobs):
         """Builds the programs and returns {original path: overlay path}. Raises CalledProcessError with the compiler output."""
         names = {path: str(pathlib.Path(path).relative_to(self.build)) for path in paths}
         listed = subprocess.run(['ninja', '-C', self.build, '-t', 'commands', *names.values()],
@@ -40,7 +40,7 @@ class Overlay:
             self.follow(command)
         script = self.folder / 'build.ninja'
         script.write_text('\n'.join([RULES.format(folder=self.folder), *self.steps, '']))
-        subprocess.run(['ninja', '-C', self.build, '-k', '0', '-f', script], check=True, capture_output=True, text=True)
+        subprocess.run(['ninja', '-C', self.build, '-j', str(jobs), '-k', '0', '-f', script], check=True, capture_output=True, text=True)
         return {path: self.moved.get(name, path) for path, name in names.items()}
 
     def follow(self, command):

@@ -19,6 +19,8 @@ import subprocess
 import sys
 import tempfile
 
+import shard
+
 INCLUDE = re.compile(r'^#include ([<"].+[>"])', re.M)
 PRICE = 3  # Precompiling a header pays off after this many files.
 MOST_IN_A_JOB = 40
@@ -104,11 +106,15 @@ def main():
     # The simulator compiles the cores once more.
     by_file = {entry['file']: entry for entry in reversed(configured(root))}
     own = [entry for file, entry in by_file.items() if not pathlib.Path(file).is_relative_to(root / 'build')]
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        diagnostics = [message for some in pool.map(diagnostics_of, jobs(own)) for message in some]
+    selected = shard.select(jobs(own))
+    file_count = sum(len(entries) for entries, _ in selected)
+
+    compilers = int(subprocess.check_output([root / 'packaging/jobs']))
+    with concurrent.futures.ThreadPoolExecutor(compilers) as pool:
+        diagnostics = [message for some in pool.map(diagnostics_of, selected) for message in some]
     print('\n'.join(diagnostics))
-    print(f'{len(own)} files compiled by themselves, {len(diagnostics)} could not')
-    return 1 if diagnostics or not own else 0
+    print(f'{file_count} files compiled by themselves, {len(diagnostics)} could not')
+    return 1 if diagnostics or not selected else 0
 
 
 if __name__ == '__main__':

@@ -2,7 +2,6 @@
 """Usage: tidy.py BUILD [WORD ...]. Runs clang-tidy on the product's unity batches, or on those whose path has one of the words."""
 import concurrent.futures
 import json
-import os
 import pathlib
 import shlex
 import subprocess
@@ -11,6 +10,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(ROOT / 'tests/interop'))
+import shard
 from harness import registries
 
 
@@ -33,8 +33,11 @@ def main(build, words):
     entries = [entry for entry in json.loads((build / 'compile_commands.json').read_text())
                if ' -o tests/' not in entry['command'] and not any(part in entry['file'] for part in ('cmake_pch', '_autogen', 'qrc_'))
                and any(word in entry['file'] for word in words or [''])]
+    entries = shard.select(entries)
+
     failures = 0
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    compilers = int(subprocess.check_output([ROOT / 'packaging/jobs']))
+    with concurrent.futures.ThreadPoolExecutor(compilers) as pool:
         for done in pool.map(check, entries):
             if done.returncode:
                 failures += 1
