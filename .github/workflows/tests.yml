@@ -23,4 +23,7 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-logs
-          path: build/test-logs
+          path: |
+            build/install.log
+            build/*/logs
+            build/test-logs

@@ -1,74 +1,74 @@
 #!/usr/bin/env python3
 """Runs a copy of tests/run in a tiny project, whose tests exit with the code in the file of their name."""
-import os
-import pathlib
-import shutil
-import subprocess
-import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from tiny_project import TinyProject
+
 LABELS = 'bench', 'slow', 'unit', 'interop'
-PROJECT = f"""cmake_minimum_required(VERSION 3.25)
-project(Tiny NONE)
-enable_testing()
+PROJECT = f"""enable_testing()
 foreach(label {' '.join(LABELS)})
     add_test(NAME ${{label}} COMMAND sh -c "echo ${{label}} >> ../../ran; exit `cat ../../${{label}}`")
     set_tests_properties(${{label}} PROPERTIES LABELS ${{label}} SKIP_RETURN_CODE 77)
 endforeach()
 """
+GROUPS = """# A comment.
+default  release  all          -LE ^(slow|bench)$
+
+long     release  build.ninja  -R ^s.*w$
+asan     asan     all          -L unit
+"""
 
 
-class Runner(unittest.TestCase):
+class Runner(TinyProject):
     def setUp(self):
-        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name in 'tests/run', 'packaging/build', 'packaging/progress', 'CMakePresets.json':
-            (self.root / name).parent.mkdir(exist_ok=True)
-            shutil.copy(ROOT / name, self.root / name)
-        (self.root / 'packaging/install').symlink_to(shutil.which('true'))
-        (self.root / 'CMakeLists.txt').write_text(PROJECT)
+        super().setUp()
+        self.project(PROJECT)
+        self.write('tests/groups.txt', GROUPS)
 
-    def run_tests(self, *arguments, ci='', **exit_codes):
-        """Returns the exit code, the last line and the tests that ran."""
-        (self.root / 'ran').write_text('')
+    def run_tests(self, *arguments, code=0, ci='', **exit_codes):
+        """Returns the last line and the tests that ran."""
+        self.write('ran', '')
         for label in LABELS:
-            (self.root / label).write_text(str(exit_codes.get(label, 0)))
-        done = subprocess.run([self.root / 'tests/run', *arguments], env={**os.environ, 'DISPLAY': 'unused', 'CI': ci},
-                              capture_output=True, text=True, timeout=120, check=False)
-        return done.returncode, done.stdout.splitlines()[-1], sorted((self.root / 'ran').read_text().split())
+            self.write(label, str(exit_codes.get(label, 0)))
+
+        output = self.call('tests/run', *arguments, code=code, DISPLAY='unused', CI=ci)
+        return output.splitlines()[-1], sorted(self.read('ran').split())
 
     def test_the_default_run_always_starts_afresh(self):
-        self.assertEqual(self.run_tests(), (0, '2 passed, 0 failed', ['interop', 'unit']))
-        self.assertEqual(self.run_tests(unit=1), (1, '1 passed, 1 failed', ['interop', 'unit']))
+        self.assertEqual(self.run_tests(), ('2 passed, 0 failed', ['interop', 'unit']))
+        self.assertEqual(self.run_tests(unit=1, code=1), ('1 passed, 1 failed', ['interop', 'unit']))
+
+    def test_a_finished_build_is_tested_on_a_full_disk(self):
+        self.run_tests()
+        self.fake('df', 'echo 1')
+        self.assertEqual(self.run_tests('--group', 'long'), ('1 passed, 0 failed', ['slow']))
 
     def test_a_skipped_test_fails_only_in_ci(self):
-        self.assertEqual(self.run_tests(unit=77)[:2], (0, '1 passed, 0 failed'))
-        self.assertEqual(self.run_tests(unit=77, ci='true')[:2], (1, '1 passed, 1 failed'))
+        self.assertEqual(self.run_tests(unit=77)[0], '1 passed, 0 failed')
+        self.assertEqual(self.run_tests(unit=77, ci='true', code=1)[0], '1 passed, 1 failed')
 
-    def test_a_build_configures_only_what_its_targets_need(self):
-        (self.root / 'CMakeLists.txt').write_text(PROJECT + """
-            add_custom_target(riparium)
-            add_custom_target(ripariumctl)
-            file(APPEND configured "ui=${RIPARIUM_UI},tests=${RIPARIUM_TESTS} ")""")
-        for targets in ['ripariumctl'], ['riparium'], ['ripariumctl'], [], ['riparium']:
-            subprocess.run([self.root / 'packaging/build', *targets], capture_output=True, check=True)
-        self.assertEqual((self.root / 'configured').read_text().split(), ['ui=OFF,tests=OFF', 'ui=ON,tests=OFF', 'ui=ON,tests=ON'])
+    def test_a_warning_fails_only_in_ci_with_the_reference_compiler(self):
+        self.project(PROJECT + 'add_custom_target(step ALL echo a.cpp:1:1: warning: unused)')
+        for version, ci, failures in (12, '', 0), (13, 'true', 0), (12, 'true', 1):
+            self.write('build/release/CMakeFiles/0/CMakeCXXCompiler.cmake', f'set(CMAKE_CXX_COMPILER_VERSION "{version}.2.0")')
+            self.assertEqual(self.run_tests(ci=ci, code=failures)[0], f'2 passed, {failures} failed')
 
-    def test_a_failed_build_stops_the_run(self):
-        (self.root / 'CMakeLists.txt').write_text(PROJECT + 'add_custom_target(broken ALL false)')
-        self.assertEqual(self.run_tests(), (1, '0 passed, 1 failed', []))
+    def test_a_failed_build_stops_only_the_groups_that_need_it(self):
+        self.project(PROJECT + 'add_custom_target(broken ALL false)')
+        self.assertEqual(self.run_tests(code=1), ('0 passed, 1 failed', []))
+        self.assertEqual(self.run_tests('--group', 'long'), ('1 passed, 0 failed', ['slow']))
 
-    def test_progress_estimates_the_remaining_time_and_keeps_errors(self):
-        shown = subprocess.check_output([ROOT / 'packaging/progress'], input='[20/100 1.0] a\nerror\n[30/100 61.0] b\n', text=True)
-        self.assertEqual(shown.splitlines(), ['[20 of 100, 1 s] a', 'error', '[30 of 100, 61 s, about 7 min left] b'])
+    def test_an_unknown_label_or_group_fails(self):
+        self.assertEqual(self.run_tests('-L', 'unknown', code=1), ('0 passed, 1 failed', []))
+        self.assertIn('--list-groups', self.call('tests/run', '--group', 'unknown', code=2))
 
-    def test_an_unknown_label_fails(self):
-        self.assertEqual(self.run_tests('-L', 'unknown'), (1, '0 passed, 1 failed', []))
+    def test_the_groups_are_listed(self):
+        self.assertEqual(self.call('tests/run', '--list-groups'), 'default\nlong\nasan\n')
 
     def test_resuming_repeats_only_what_has_not_passed(self):
-        self.assertEqual(self.run_tests('--all', slow=1), (1, '4 passed, 1 failed', ['interop', 'slow', 'unit', 'unit', 'unit']))
-        self.assertEqual(self.run_tests('--resume'), (0, '5 passed, 0 failed', ['slow']))
-        self.assertEqual(self.run_tests('--resume'), (0, '5 passed, 0 failed', []))
+        self.assertEqual(self.run_tests('--all', slow=1, code=1), ('3 passed, 1 failed', ['interop', 'slow', 'unit', 'unit']))
+        self.assertEqual(self.run_tests('--resume'), ('4 passed, 0 failed', ['slow']))
+        self.assertEqual(self.run_tests('--resume'), ('4 passed, 0 failed', []))
 
 
 if __name__ == '__main__':

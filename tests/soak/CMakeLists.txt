@@ -5,5 +5,8 @@ add_executable(riparium_soak EXCLUDE_FROM_ALL supervisor.cpp supervisor.h load.c
 target_include_directories(riparium_soak PRIVATE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_soak PRIVATE riparium_ui riparium_gateway riparium_external riparium_monkey PkgConfig::RDKAFKA)
 
-add_test(NAME soak COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run")
-set_tests_properties(soak PROPERTIES LABELS slow SKIP_RETURN_CODE 77 TIMEOUT 100000 RUN_SERIAL ON)
+# The hour is divided into three runs with their own seeds, so that a run and its build fit into a group of tests/groups.txt.
+foreach(run RANGE 1 3)
+    add_test(NAME soak_${run} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 1200)
+    set_tests_properties(soak_${run} PROPERTIES LABELS slow SKIP_RETURN_CODE 77 TIMEOUT 10800 RUN_SERIAL ON)
+endforeach()
