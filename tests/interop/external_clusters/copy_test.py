@@ -10,6 +10,7 @@ import unittest
 from unittest import mock
 
 import confluent_kafka
+import confluent_kafka.admin
 from kafka.record.util import calc_crc32c
 
 from harness import clients, copying

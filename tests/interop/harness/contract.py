@@ -25,6 +25,7 @@ import subprocess
 import time
 
 import confluent_kafka
+import confluent_kafka.admin
 
 from harness import clients, fault_harness, segments, support
 from harness.peer import TIMEOUT, Unsupported

@@ -3,6 +3,7 @@ import base64
 import json
 
 import confluent_kafka
+import confluent_kafka.admin
 
 from harness import aws, clients
 from harness.aws import SUBNETS

@@ -15,6 +15,7 @@ except registries.Unreachable as unreachable:
     registries.skip_or_fail(unreachable)
 
 import confluent_kafka
+import confluent_kafka.admin
 from confluent_kafka import TopicPartition
 
 from harness import apache_kafka
