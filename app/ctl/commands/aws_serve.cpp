@@ -1,7 +1,6 @@
 // ripariumctl aws: serves the emulated Amazon MSK API in the foreground, imports clusters, and restarts
 // FAILED ones.
 
-#include "platform/crash_handler.h"
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/input_file.h"
 #include "app/ctl/layouts.h"
@@ -13,8 +12,9 @@
 #include "aws/types/riparium.h"
 #include "base/enum_names.h"
 #include "base/log.h"
-#include "platform/shutdown.h"
 #include "base/text.h"
+#include "platform/crash_handler.h"
+#include "platform/shutdown.h"
 
 #include <charconv>
 #include <csignal>
@@ -178,6 +178,11 @@ Commands aws_serve_commands() {
           {"--expose-unencrypted-on", "ADDRESS", "Listen on this address without TLS; secrets are then sent unencrypted (default: loopback)"},
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
          "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when ready. SIGTERM or SIGINT stops the endpoint and its clusters, which restart with it. Clients must trust DIR/security/trusted.pem. To use a cluster in other commands or in the window, give DIR/clusters/NAME.data as its data folder.\n  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2\n  ripariumctl aws serve --data-dir account"},
+    };
+}
+
+Commands aws_account_commands() {
+    return {
         {section::clusters, "aws import", "FILE", "Create a cluster from CloudFormation, Terraform or DescribeClusterV2", Target::no_cluster, aws_import,
          {account_option, {"--region", "REGION", "Create the cluster in this region (default: us-east-1)"}, output_option},
          "Creates the first cluster of FILE, with its configuration, topics and ACLs, in a running AWS account, and waits until it is ACTIVE. FILE may be - for standard input. Prints what was assumed or left out, with line numbers.\n  ripariumctl aws import main.tf --account account"},

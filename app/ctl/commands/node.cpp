@@ -213,8 +213,9 @@ int reassign_partition(const Invocation& call) {
 } // namespace
 
 // clang-format off
+constexpr Option reassignment_throttle_option{"--throttle", "RATE", "Limit the reassignment bandwidth, e.g. 10MB/s"};
+
 Commands node_commands() {
-    const Option throttle_option{"--throttle", "RATE", "Limit the reassignment bandwidth, e.g. 10MB/s"};
     return {
         {section::nodes, "broker kill|stop|start|freeze|thaw", "ID", "Kill, stop, start, freeze or thaw a broker", Target::local_cluster, node_action, {},
          "  ripariumctl broker kill 2"},
@@ -223,7 +224,7 @@ Commands node_commands() {
         {section::nodes, "broker add", "AZ", "Add a broker in an AZ", Target::local_cluster, broker_add,
          {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"}},
          "  ripariumctl broker add a --storage-gib 100"},
-        {section::nodes, "broker remove", "ID", "Reassign a broker's replicas, then remove it", Target::local_cluster, broker_remove, {throttle_option, yes_option},
+        {section::nodes, "broker remove", "ID", "Reassign a broker's replicas, then remove it", Target::local_cluster, broker_remove, {reassignment_throttle_option, yes_option},
          "  ripariumctl broker remove 4 --throttle 10MB/s"},
         {section::nodes, "broker resize", "ID", "Increase a broker's disk size", Target::local_cluster, broker_resize,
          {{"--storage-gib", "N", "New disk size in GiB"}},
@@ -235,6 +236,11 @@ Commands node_commands() {
         {section::nodes, "broker auto-recovery", "on|off", "Replace failed brokers automatically, as MSK does", Target::local_cluster, broker_auto_recovery,
          {{"--delay", "TIME", "Keep a failed broker down for this long (initially 10s)"}},
          "A broker has failed if it was killed, is frozen or has lost its volume. A stopped broker stays down. The setting is saved with the cluster.\n  ripariumctl broker auto-recovery on --delay 30s"},
+    };
+}
+
+Commands cluster_operation_commands() {
+    return {
         {section::nodes, "maintenance", "", "Start a rolling restart of the brokers, as MSK does", Target::local_cluster, maintenance_start,
          {{"--hold", "TIME", "Keep each broker down for this long, e.g. 5min"}}, "Waits for a healthy cluster before each restart.\n  ripariumctl maintenance --hold 30s"},
         {section::nodes, "maintenance stop", "", "Cancel the rolling restart after the current broker", Target::local_cluster, maintenance_stop, {},
@@ -250,7 +256,7 @@ Commands node_commands() {
          {{"--unclean", "", "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"}, yes_option},
          "  ripariumctl elect-leaders"},
         {section::nodes, "reassign", "TOPIC PARTITION ID,ID,ID", "Reassign a partition's replicas and wait for completion (any Kafka cluster)", Target::any_cluster, reassign_partition,
-         {throttle_option},
+         {reassignment_throttle_option},
          "On an external cluster, a throttle is refused while another tool's is set. Interrupting the command there cancels a throttled reassignment, and removes its throttle.\n  ripariumctl reassign orders 0 2,3,1"},
     };
 }

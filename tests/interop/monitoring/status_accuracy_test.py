@@ -8,7 +8,6 @@ import struct
 import unittest
 
 import confluent_kafka
-import confluent_kafka.admin
 
 from harness import clients, fault_harness
 from harness.control import ctl

@@ -160,9 +160,9 @@ int control_generator(const Invocation& call) {
 
 // clang-format off
 Commands load_generator_commands() {
-    using enum api::LoadGeneratorAction;
     constexpr Option name{"--name", "NAME", "Name and client ID; a number is appended if it is taken or --count is above 1"};
     constexpr Option count{"--count", "N", "Number of load generators (default: 1)"};
+
     return {
         {section::nodes, "load-generator produce", "TOPIC", "Start a producer in the cluster's process", Target::local_cluster, generator_produce,
          {name, count, {"--rate", "N", "Records per second, or 0 for unlimited (default: 100)"},
@@ -179,6 +179,13 @@ Commands load_generator_commands() {
           {"--session-timeout", "TIME", "session.timeout.ms (default: 45s)"},
           {"--offset-reset", "earliest|latest", "auto.offset.reset (default: earliest)"}},
          "It runs until you stop it or the cluster. The default name is consumer.\n  ripariumctl load-generator consume orders --group billing --count 3"},
+    };
+}
+
+Commands load_generator_control_commands() {
+    using enum api::LoadGeneratorAction;
+
+    return {
         {section::nodes, "load-generator list", "", "List load generators and their counters", Target::local_cluster, generator_list, {output_option},
          "  ripariumctl load-generator ls -o json"},
         {section::nodes, "load-generator pause", "NAME", "Pause a load generator, which stays connected", Target::local_cluster, control_generator<pause>, {},

@@ -129,11 +129,12 @@ Commands connect_worker_commands() {
 }
 
 Commands connector_commands();
+Commands connector_control_commands();
 Commands plugin_commands();
 
 Feature kafka_connect_feature() {
     return {
-        .commands = {connect_worker_commands, connector_commands, plugin_commands},
+        .commands = {connect_worker_commands, connector_commands, connector_control_commands, plugin_commands},
         .context_options = {
             {{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"}, "connect.url"},
             {{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"}, "connect.basic.auth.user.info", "--connect-url", "Kafka Connect password: "},

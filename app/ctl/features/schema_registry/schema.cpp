@@ -298,6 +298,7 @@ int schema_config(const Invocation& call) {
 Commands schema_commands() {
     const Option type{"--type", "avro|protobuf|json", "Schema type (default: by the extension .avsc, .proto or .json)"};
     const Option reference{"--reference", "NAME=SUBJECT", "Resolve a type name, import or $ref with this subject; append :VERSION for another than the latest", true};
+
     return {
         {section::schemas, "schema list", "[SUBJECT]", "List subjects, or the versions of one", Target::brokers, schema_list,
          {{"--deleted", "", "Include what is soft-deleted"}, output_option},
@@ -314,6 +315,11 @@ Commands schema_commands() {
         {section::schemas, "schema delete", "SUBJECT", "Delete a subject or one of its versions", Target::brokers, schema_delete,
          {{"--version", "N", "Delete only this version, or `latest`"}, {"--permanent", "", "Delete permanently instead of soft-deleting"}, yes_option},
          "After a soft deletion, consumers can still find the schema by its ID.\n  ripariumctl schema delete orders-value --version 2"},
+    };
+}
+
+Commands registry_setting_commands() {
+    return {
         {section::schemas, "schema config", "[SUBJECT]", "Show or set the compatibility level and the mode", Target::brokers, schema_config,
          {{"--compatibility", "LEVEL", "Set NONE, BACKWARD, FORWARD or FULL; the last three also with _TRANSITIVE"}, {"--mode", "MODE", "Set READWRITE, READONLY, READONLY_OVERRIDE or IMPORT"},
           {"--force", "", "Allow IMPORT mode although schemas exist"}, output_option},
@@ -327,7 +333,7 @@ Commands schema_commands() {
 
 Feature schema_registry_feature() {
     return {
-        .commands = {schema_commands},
+        .commands = {schema_commands, registry_setting_commands},
         .context_options = {
             {{"--schema-registry-url", "URL", "Use this Confluent-compatible schema registry"}, "schema.registry.url"},
             {{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"}, "schema.registry.basic.auth.user.info", "--schema-registry-url", "Schema registry password: "},
