@@ -247,13 +247,21 @@ int complete(const std::vector<std::string>& words) {
     return print(candidates.text());
 }
 
-// clang-format off
 Commands completion_commands() {
     return {
-        {section::other, "completion", "bash|zsh|fish", "Print a shell completion script", Target::no_cluster, completion, {},
-         "The Debian package installs these scripts. Otherwise add one of these lines to ~/.bashrc, ~/.zshrc (after compinit) or config.fish:\n  source <(ripariumctl completion bash)\n  source <(ripariumctl completion zsh)\n  ripariumctl completion fish | source"},
+        {section::other,
+         "completion",
+         "bash|zsh|fish",
+         "Print a shell completion script",
+         Target::no_cluster,
+         completion,
+         {},
+         "The Debian package installs these scripts. "
+         "Otherwise add one of these lines to ~/.bashrc, ~/.zshrc (after compinit) or config.fish:\n"
+         "  source <(ripariumctl completion bash)\n"
+         "  source <(ripariumctl completion zsh)\n"
+         "  ripariumctl completion fish | source"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -207,12 +207,10 @@ std::string help_text(const Command& command) {
            option_lines(command, common_options(command.target));
 }
 
-// clang-format off
 Commands help_commands() {
     return {
         {{}, "man-page", "", "Print the man page as troff", Target::no_cluster, man_page, {}, {}},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -244,20 +244,29 @@ struct Panel {
     const char *title, *query, *legend, *unit;
 };
 
-// clang-format off
 constexpr Panel panels[] = {
-    {"Bytes in", R"(rate(kafka_server_BrokerTopicMetrics_Count{name="BytesInPerSec",topic=""}[1m]))", "broker {{broker}}", "Bps"},
-    {"Bytes out", R"(rate(kafka_server_BrokerTopicMetrics_Count{name="BytesOutPerSec",topic=""}[1m]))", "broker {{broker}}", "Bps"},
-    {"Records in", R"(sum by (topic) (rate(kafka_server_BrokerTopicMetrics_Count{name="MessagesInPerSec",topic!=""}[1m])))", "{{topic}}", "cps"},
-    {"Produce time, p99", R"(kafka_network_RequestMetrics_99thPercentile{name="TotalTimeMs",request="Produce"})", "broker {{broker}}", "ms"},
-    {"Consumer lag", R"(kafka_consumer_group_ConsumerLagMetrics_Value{name="SumOffsetLag"})", "{{groupId}} {{topic}}", "short"},
-    {"Under-replicated partitions", R"(kafka_server_ReplicaManager_Value{name="UnderReplicatedPartitions"})", "broker {{broker}}", "short"},
-    {"Offline partitions", R"(max(kafka_controller_KafkaController_Value{name="OfflinePartitionsCount"}))", "cluster", "short"},
-    {"CPU", R"(sum by (broker) (rate(node_cpu_seconds_total{mode!="idle"}[1m])))", "broker {{broker}}", "percentunit"},
-    {"Disk used", "1 - node_filesystem_avail_bytes / node_filesystem_size_bytes", "broker {{broker}}", "percentunit"},
+    {"Bytes in", R"(rate(kafka_server_BrokerTopicMetrics_Count{name="BytesInPerSec",topic=""}[1m]))",
+     "broker {{broker}}", "Bps"},
+    {"Bytes out", R"(rate(kafka_server_BrokerTopicMetrics_Count{name="BytesOutPerSec",topic=""}[1m]))",
+     "broker {{broker}}", "Bps"},
+    {"Records in",
+     R"(sum by (topic) (rate(kafka_server_BrokerTopicMetrics_Count{name="MessagesInPerSec",)"
+     R"(topic!=""}[1m])))",
+     "{{topic}}", "cps"},
+    {"Produce time, p99",
+     R"(kafka_network_RequestMetrics_99thPercentile{name="TotalTimeMs",request="Produce"})",
+     "broker {{broker}}", "ms"},
+    {"Consumer lag", R"(kafka_consumer_group_ConsumerLagMetrics_Value{name="SumOffsetLag"})",
+     "{{groupId}} {{topic}}", "short"},
+    {"Under-replicated partitions", R"(kafka_server_ReplicaManager_Value{name="UnderReplicatedPartitions"})",
+     "broker {{broker}}", "short"},
+    {"Offline partitions", R"(max(kafka_controller_KafkaController_Value{name="OfflinePartitionsCount"}))",
+     "cluster", "short"},
+    {"CPU", R"(sum by (broker) (rate(node_cpu_seconds_total{mode!="idle"}[1m])))", "broker {{broker}}",
+     "percentunit"},
+    {"Disk used", "1 - node_filesystem_avail_bytes / node_filesystem_size_bytes", "broker {{broker}}",
+     "percentunit"},
 };
-
-// clang-format on
 
 } // namespace
 

@@ -21,28 +21,35 @@ struct PolledMetric {
     std::string_view about;
 };
 
-// clang-format off
 constexpr PolledMetric polled_metrics[] = {
     {"ActiveControllerCount", DataKind::quorum, "1 while the cluster reports an active controller."},
-    {"ActiveBrokerCount", DataKind::metadata, "Brokers that are online. It has no value while the cluster is unreachable."},
+    {"ActiveBrokerCount", DataKind::metadata,
+     "Brokers that are online. It has no value while the cluster is unreachable."},
     {"InactiveBrokerCount", DataKind::metadata, "Known brokers that are not online."},
-    {"GlobalTopicCount", DataKind::metadata, "Topics that this context may describe, including internal topics."},
+    {"GlobalTopicCount", DataKind::metadata,
+     "Topics that this context may describe, including internal topics."},
     {"GlobalPartitionCount", DataKind::metadata, "Partitions of those topics, without their replicas."},
     {"OfflinePartitionsCount", DataKind::metadata, "Partitions without a leader in the cluster's metadata."},
     {"PartitionCount", DataKind::metadata, "Replicas on the broker, including leaders."},
     {"LeaderCount", DataKind::metadata, "Partitions that the broker leads."},
-    {"UnderReplicatedPartitions", DataKind::metadata, "Partitions led here with a replica that is out of sync."},
-    {"UnderMinIsrPartitionCount", DataKind::topic_configs, "Partitions led here with fewer in-sync replicas than min.insync.replicas."},
-    {"MessagesInPerSec", DataKind::offsets, "Records received. Without a Prometheus port, it is estimated from the offsets."},
-    {"BytesInPerSec", DataKind::log_sizes, "Bytes received. Without a Prometheus port, it is estimated from the log sizes."},
+    {"UnderReplicatedPartitions", DataKind::metadata,
+     "Partitions led here with a replica that is out of sync."},
+    {"UnderMinIsrPartitionCount", DataKind::topic_configs,
+     "Partitions led here with fewer in-sync replicas than min.insync.replicas."},
+    {"MessagesInPerSec", DataKind::offsets,
+     "Records received. Without a Prometheus port, it is estimated from the offsets."},
+    {"BytesInPerSec", DataKind::log_sizes,
+     "Bytes received. Without a Prometheus port, it is estimated from the log sizes."},
     {"LogSizeBytes", DataKind::log_sizes, "Size of the log segments of all replicas."},
-    {"KafkaDataLogsDiskUsed", DataKind::log_sizes, "Usage of the broker's log volumes. It needs Kafka 3.3 or later, or the node exporter."},
+    {"KafkaDataLogsDiskUsed", DataKind::log_sizes,
+     "Usage of the broker's log volumes. It needs Kafka 3.3 or later, or the node exporter."},
     {"SumOffsetLag", DataKind::groups, "The group's lag on a topic, summed over its partitions."},
     {"MaxOffsetLag", DataKind::groups, "The lag of the partition that is furthest behind."},
-    {"EstimatedMaxTimeLag", DataKind::groups, "Estimated time for the group to catch up on a topic, at the rate of its last commits."},
-    {"OffsetLag", DataKind::groups, "The high watermark minus the committed offset, for the 1,000 partitions with the largest lag."},
+    {"EstimatedMaxTimeLag", DataKind::groups,
+     "Estimated time for the group to catch up on a topic, at the rate of its last commits."},
+    {"OffsetLag", DataKind::groups,
+     "The high watermark minus the committed offset, for the 1,000 partitions with the largest lag."},
 };
-// clang-format on
 
 const PolledMetric* find_polled(std::string_view name) {
     const auto* found = std::ranges::find(polled_metrics, name, &PolledMetric::name);

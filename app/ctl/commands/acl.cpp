@@ -264,35 +264,70 @@ int acl_test(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands acl_commands() {
-    const Option principal{"--principal", "PRINCIPAL", "Principal, e.g. User:bob or bob; User:* matches all users"};
+    const Option principal{"--principal", "PRINCIPAL",
+                           "Principal, e.g. User:bob or bob; User:* matches all users"};
     const Option principals{principal.name, principal.value, principal.summary, true};
-    const Option operation{"--operation", "OPERATION", "Operation: read, write, create, delete, alter, describe, all ..."};
+    const Option operation{"--operation", "OPERATION",
+                           "Operation: read, write, create, delete, alter, describe, all ..."};
     const Option operations{operation.name, operation.value, operation.summary, true};
     const Option topic{"--topic", "TOPIC", "Topic resource; '*' matches all", true};
     const Option group{"--group", "GROUP", "Consumer group resource; '*' matches all", true};
-    const Option transactional_id{"--transactional-id", "ID", "Transactional ID resource; '*' matches all", true};
+    const Option transactional_id{"--transactional-id", "ID", "Transactional ID resource; '*' matches all",
+                                  true};
     const Option cluster{"--cluster", "", "Cluster resource"};
     const Option prefixed{"--prefixed", "", "Match resource names by prefix"};
     const Option host{"--host", "ADDRESS", "Apply only to this client address"};
     const Option permission{"--permission", "TYPE", "Match only ACLs of this type: allow or deny"};
     return {
-        {section::kafka, "acl allow|deny", "", "Create an ACL that allows or denies an operation", Target::brokers, acl_add,
+        {section::kafka,
+         "acl allow|deny",
+         "",
+         "Create an ACL that allows or denies an operation",
+         Target::brokers,
+         acl_add,
          {principals, operations, topic, group, transactional_id, cluster, prefixed, host},
-         "A topic or group without ACLs is open to all principals (allow.everyone.if.no.acl.found). Once it has an ACL, principals need an ACL that allows them. Deny takes precedence over allow.\n  ripariumctl acl allow --principal bob --operation write --topic orders\n  ripariumctl acl allow --principal bob --operation read --topic orders --group billing"},
-        {section::kafka, "acl list", "", "List ACLs, optionally filtered", Target::brokers, acl_list,
-         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission, output_option},
+         "A topic or group without ACLs is open to all principals (allow.everyone.if.no.acl.found). "
+         "Once it has an ACL, principals need an ACL that allows them. Deny takes precedence over allow.\n"
+         "  ripariumctl acl allow --principal bob --operation write --topic orders\n"
+         "  ripariumctl acl allow --principal bob --operation read --topic orders --group billing"},
+
+        {section::kafka,
+         "acl list",
+         "",
+         "List ACLs, optionally filtered",
+         Target::brokers,
+         acl_list,
+         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission,
+          output_option},
          "  ripariumctl acl ls --principal bob"},
-        {section::kafka, "acl remove", "", "Delete the ACLs that match a filter", Target::brokers, acl_remove,
-         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission, yes_option, output_option},
+
+        {section::kafka,
+         "acl remove",
+         "",
+         "Delete the ACLs that match a filter",
+         Target::brokers,
+         acl_remove,
+         {principal, operation, topic, group, transactional_id, cluster, prefixed, host, permission,
+          yes_option, output_option},
          "  ripariumctl acl rm --principal bob --topic orders"},
-        {section::kafka, "acl test", "", "Check whether an operation is allowed, and by which ACL", Target::brokers, acl_test,
-         {principal, operation, topic, group, transactional_id, cluster,
-          {"--host", "ADDRESS", "Client address (default: 127.0.0.1)"}, output_option},
+
+        {section::kafka,
+         "acl test",
+         "",
+         "Check whether an operation is allowed, and by which ACL",
+         Target::brokers,
+         acl_test,
+         {principal,
+          operation,
+          topic,
+          group,
+          transactional_id,
+          cluster,
+          {"--host", "ADDRESS", "Client address (default: 127.0.0.1)"},
+          output_option},
          "  ripariumctl acl test --principal alice --operation write --topic orders"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -111,26 +111,46 @@ int approval_change(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands approval_commands() {
     const Option document_data_option{"--data-dir", "DIR",
                                       "Use this data folder instead of the one next to the cluster file"};
     return {
-        {section::clusters, "approval list", "PATH", "List the settings that are blocked until you approve them", Target::no_cluster, approval_list,
+        {section::clusters,
+         "approval list",
+         "PATH",
+         "List the settings that are blocked until you approve them",
+         Target::no_cluster,
+         approval_list,
          {document_data_option, output_option},
-         "PATH is a cluster file, a data folder or an AWS account folder. Files from someone else could run commands or expose data. So their alarm commands, webhooks, connectors, log delivery folder, "
-         "network access, symbolic links and references to clusters in other folders are blocked until you approve them. Settings that you "
-         "make yourself are approved automatically.\n  ripariumctl approval list shop.riparium"},
-        {section::clusters, "approval grant", "PATH [APPROVAL-ID...]", "Approve blocked settings by ID, or all of them", Target::no_cluster, approval_change,
+         "PATH is a cluster file, a data folder or an AWS account folder. "
+         "Files from someone else could run commands or expose data. "
+         "So their alarm commands, webhooks, connectors, log delivery folder, network access, "
+         "symbolic links and references to clusters in other folders are blocked until you approve them. "
+         "Settings that you make yourself are approved automatically.\n"
+         "  ripariumctl approval list shop.riparium"},
+
+        {section::clusters,
+         "approval grant",
+         "PATH [APPROVAL-ID...]",
+         "Approve blocked settings by ID, or all of them",
+         Target::no_cluster,
+         approval_change,
          {document_data_option, yes_option},
-         "`approval list` shows the IDs. An approval applies to one folder, and ends if the setting changes or the folder is replaced. It is stored in $XDG_STATE_HOME/riparium/approvals. Network "
-         "access takes effect at the next start. In a script, name the IDs or pass --yes.\n"
+         "`approval list` shows the IDs. "
+         "An approval applies to one folder, and ends if the setting changes or the folder is replaced. "
+         "It is stored in $XDG_STATE_HOME/riparium/approvals. "
+         "Network access takes effect at the next start. In a script, name the IDs or pass --yes.\n"
          "  ripariumctl approval grant demo.riparium"},
-        {section::clusters, "approval revoke", "PATH [APPROVAL-ID...]", "Revoke approvals by ID, or all of them", Target::no_cluster, approval_change,
+
+        {section::clusters,
+         "approval revoke",
+         "PATH [APPROVAL-ID...]",
+         "Revoke approvals by ID, or all of them",
+         Target::no_cluster,
+         approval_change,
          {document_data_option},
          "  ripariumctl approval revoke shop.riparium"},
     };
 }
-// clang-format on
 
 } // namespace ctl

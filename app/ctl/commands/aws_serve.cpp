@@ -161,40 +161,101 @@ int aws_warnings(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands aws_serve_commands() {
     return {
-        {section::clusters, "aws serve", "", "Serve a local Amazon MSK API backed by real clusters", Target::no_cluster, aws_serve,
+        {section::clusters,
+         "aws serve",
+         "",
+         "Serve a local Amazon MSK API backed by real clusters",
+         Target::no_cluster,
+         aws_serve,
          {{"--data-dir", "DIR", "Store the account and its clusters in DIR"},
-          {"--port", "N", "Listen on this port, or on any free port if 0 (default: the previous port, initially 4590)"},
-          {"--enforce-iam", "", "Accept only the access keys of IAM users and the root key in DIR/credentials (saved for later runs)"},
-          {"--no-enforce-iam", "", "Treat unknown access keys from your own operating-system user as the account root (default)"},
-          {"--upstream", "URL", "Forward S3, EC2, Lambda functions and other AWS services to this LocalStack, Floci or moto (default: the component aws-emulator)"},
-          {"--strict", "", "Reject unknown subnets, keys and other resource IDs, and retired Kafka versions (default: accept them with a warning), apply MSK's minimums to tiered topics, and repair no connector of MSK Connect"},
+          {"--port", "N",
+           "Listen on this port, or on any free port if 0 (default: the previous port, initially 4590)"},
+          {"--enforce-iam", "",
+           "Accept only the access keys of IAM users and the root key in DIR/credentials (saved for "
+           "later runs)"},
+          {"--no-enforce-iam", "",
+           "Treat unknown access keys from your own operating-system user as the account root (default)"},
+          {"--upstream", "URL",
+           "Forward S3, EC2, Lambda functions and other AWS services to this LocalStack, "
+           "Floci or moto (default: the component aws-emulator)"},
+          {"--strict", "",
+           "Reject unknown subnets, keys and other resource IDs, and retired Kafka versions (default: "
+           "accept them with a warning), apply MSK's minimums to tiered topics, "
+           "and repair no connector of MSK Connect"},
           {"--realistic-delays", "", "Make operations take as long as on AWS"},
-          {"--enforce-throughput", "", "Limit broker throughput to AWS's published figure for the instance type (none for t3.small)"},
+          {"--enforce-throughput", "",
+           "Limit broker throughput to AWS's published figure for the instance type (none for t3.small)"},
           {"--enforce-volume-size", "", "Refuse writes while a broker's EBS volume is full"},
           {"--skip-cooldown", "", "Skip the six-hour cooldown between storage increases"},
-          {"--expose-unencrypted-on", "ADDRESS", "Listen on this address without TLS; secrets are then sent unencrypted (default: loopback)"},
+          {"--expose-unencrypted-on", "ADDRESS",
+           "Listen on this address without TLS; secrets are then sent unencrypted (default: loopback)"},
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
-         "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when ready. SIGTERM or SIGINT stops the endpoint and its clusters, which restart with it. Clients must trust DIR/security/trusted.pem. To use a cluster in other commands or in the window, give DIR/clusters/NAME.data as its data folder.\n  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2\n  ripariumctl aws serve --data-dir account"},
+         "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when ready. "
+         "SIGTERM or SIGINT stops the endpoint and its clusters, which restart with it. "
+         "Clients must trust DIR/security/trusted.pem. "
+         "To use a cluster in other commands or in the window, "
+         "give DIR/clusters/NAME.data as its data folder.\n"
+         "  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2\n"
+         "  ripariumctl aws serve --data-dir account"},
     };
 }
 
 Commands aws_account_commands() {
     return {
-        {section::clusters, "aws import", "FILE", "Create a cluster from CloudFormation, Terraform or DescribeClusterV2", Target::no_cluster, aws_import,
-         {account_option, {"--region", "REGION", "Create the cluster in this region (default: us-east-1)"}, output_option},
-         "Creates the first cluster of FILE, with its configuration, topics and ACLs, in a running AWS account, and waits until it is ACTIVE. FILE may be - for standard input. Prints what was assumed or left out, with line numbers.\n  ripariumctl aws import main.tf --account account"},
-        {section::clusters, "aws restart", "CLUSTER", "Start a FAILED cluster of a running AWS account again", Target::no_cluster, aws_restart, {account_option},
-         "CLUSTER is a name or an ARN. First remove the cause of the failure, such as a process that uses the cluster's addresses. The command waits until the cluster is ACTIVE.\n  ripariumctl aws restart orders --account account"},
-        {section::clusters, "aws call", "SERVICE OPERATION [PARAMETER...]", "Call an operation of a running local AWS account as its root", Target::no_cluster, aws_call,
+        {section::clusters,
+         "aws import",
+         "FILE",
+         "Create a cluster from CloudFormation, Terraform or DescribeClusterV2",
+         Target::no_cluster,
+         aws_import,
+         {account_option,
+          {"--region", "REGION", "Create the cluster in this region (default: us-east-1)"},
+          output_option},
+         "Creates the first cluster of FILE, with its configuration, topics and ACLs, "
+         "in a running AWS account, and waits until it is ACTIVE. "
+         "FILE may be - for standard input. Prints what was assumed or left out, with line numbers.\n"
+         "  ripariumctl aws import main.tf --account account"},
+
+        {section::clusters,
+         "aws restart",
+         "CLUSTER",
+         "Start a FAILED cluster of a running AWS account again",
+         Target::no_cluster,
+         aws_restart,
+         {account_option},
+         "CLUSTER is a name or an ARN. "
+         "First remove the cause of the failure, such as a process that uses the cluster's addresses. "
+         "The command waits until the cluster is ACTIVE.\n"
+         "  ripariumctl aws restart orders --account account"},
+
+        {section::clusters,
+         "aws call",
+         "SERVICE OPERATION [PARAMETER...]",
+         "Call an operation of a running local AWS account as its root",
+         Target::no_cluster,
+         aws_call,
          {account_option, {"--region", "REGION", "Call this region (default: us-east-1)"}},
-         "Use it where the AWS CLI is not installed. It never calls AWS. A PARAMETER is NAME=VALUE, NAME=file://PATH, or a JSON object of several, spelled as in AWS's API reference. CloudWatch is the service monitoring. For S3, OPERATION is a route, such as 'PUT /bucket'. The response is printed as text: XML for IAM, STS, EC2 and S3, and otherwise JSON.\n  ripariumctl aws call kafka ListClustersV2 --account account\n  ripariumctl aws call iam PutRolePolicy RoleName=app PolicyName=kafka PolicyDocument=file://policy.json"},
-        {section::clusters, "aws warnings", "", "List the AWS parameters that had no effect, and other warnings", Target::no_cluster, aws_warnings, {account_option},
-         "Prints the latest 100 warnings of a running AWS account, oldest first.\n  ripariumctl aws warnings --account account"},
+         "Use it where the AWS CLI is not installed. It never calls AWS. "
+         "A PARAMETER is NAME=VALUE, NAME=file://PATH, or a JSON object of several, "
+         "spelled as in AWS's API reference. "
+         "CloudWatch is the service monitoring. For S3, OPERATION is a route, such as 'PUT /bucket'. "
+         "The response is printed as text: XML for IAM, STS, EC2 and S3, and otherwise JSON.\n"
+         "  ripariumctl aws call kafka ListClustersV2 --account account\n"
+         "  ripariumctl aws call iam PutRolePolicy RoleName=app PolicyName=kafka "
+         "PolicyDocument=file://policy.json"},
+
+        {section::clusters,
+         "aws warnings",
+         "",
+         "List the AWS parameters that had no effect, and other warnings",
+         Target::no_cluster,
+         aws_warnings,
+         {account_option},
+         "Prints the latest 100 warnings of a running AWS account, oldest first.\n"
+         "  ripariumctl aws warnings --account account"},
     };
 }
-// clang-format on
 
 } // namespace ctl

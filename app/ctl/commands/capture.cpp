@@ -8,8 +8,8 @@
 #include "base/rng.h"
 #include "kafka/capture/export.h"
 #include "kafka/capture/frames.h"
-#include "platform/private_files.h"
 #include "kafka/wire/api_table.h"
+#include "platform/private_files.h"
 
 #include <atomic>
 #include <csignal>
@@ -90,17 +90,29 @@ int capture_requests(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands capture_commands() {
     return {
-        {section::monitoring, "capture", "", "Capture and decode requests and responses", Target::local_cluster, capture_requests,
-         {{"--follow", "", "Start a live capture (default: print the last capture)"}, {"--client-id", "TEXT", "Filter by a substring of the client ID"},
-          {"--api", "NAME", "Filter by API, e.g. Produce"}, {"--topic", "TOPIC", "Filter by a substring of the topic name"}, broker_filter_option, {"--errors", "", "Print only failed requests"},
-          {"--include-inter-broker", "", "Include inter-broker requests"}, {"--count", "N", "Exit after N requests"}, {"--brief", "", "Print one line per request"},
-          line_output_option, {"--pcap", "FILE", "Write a pcap file for Wireshark on exit or Ctrl+C instead of printing"}},
-         "Requests are captured after TLS decryption and authentication. Passwords are never stored, and long record batches are truncated.\n  ripariumctl capture -f --api Produce --brief"},
+        {section::monitoring,
+         "capture",
+         "",
+         "Capture and decode requests and responses",
+         Target::local_cluster,
+         capture_requests,
+         {{"--follow", "", "Start a live capture (default: print the last capture)"},
+          {"--client-id", "TEXT", "Filter by a substring of the client ID"},
+          {"--api", "NAME", "Filter by API, e.g. Produce"},
+          {"--topic", "TOPIC", "Filter by a substring of the topic name"},
+          broker_filter_option,
+          {"--errors", "", "Print only failed requests"},
+          {"--include-inter-broker", "", "Include inter-broker requests"},
+          {"--count", "N", "Exit after N requests"},
+          {"--brief", "", "Print one line per request"},
+          line_output_option,
+          {"--pcap", "FILE", "Write a pcap file for Wireshark on exit or Ctrl+C instead of printing"}},
+         "Requests are captured after TLS decryption and authentication. "
+         "Passwords are never stored, and long record batches are truncated.\n"
+         "  ripariumctl capture -f --api Produce --brief"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -246,32 +246,74 @@ int certificate_reset(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands certificate_commands() {
     const Option days{"--days", "N", "Validity period in days (default: 365)"};
     const Option out{"--out", "DIR", "Folder for the certificate files"};
     return {
-        {section::security, "certificate issue", "", "Issue a client certificate and private key", Target::local_cluster, certificate_issue,
+        {section::security,
+         "certificate issue",
+         "",
+         "Issue a client certificate and private key",
+         Target::local_cluster,
+         certificate_issue,
          {{"--name", "NAME", "Subject, e.g. CN=app,O=Acme; ACLs use it as the principal"}, out, days},
-         "Writes the key, certificate and CA certificate as PEM and PKCS #12. The PKCS #12 password is changeit, because the PEM file also holds the key and only you can read the files.\n  ripariumctl certificate issue --name CN=app --out app-files\n  ripariumctl client-config --certificate app-files/app.pem --for java"},
-        {section::security, "certificate list", "", "List certificates and their expiry dates", Target::local_cluster, certificate_list,
+         "Writes the key, certificate and CA certificate as PEM and PKCS #12. "
+         "The PKCS #12 password is changeit, "
+         "because the PEM file also holds the key and only you can read the files.\n"
+         "  ripariumctl certificate issue --name CN=app --out app-files\n"
+         "  ripariumctl client-config --certificate app-files/app.pem --for java"},
+
+        {section::security,
+         "certificate list",
+         "",
+         "List certificates and their expiry dates",
+         Target::local_cluster,
+         certificate_list,
          {{"--name", "NAME", "List only certificates with this subject"}, output_option},
          "  ripariumctl certificate ls --name CN=app"},
-        {section::security, "certificate renew", "SERIAL", "Renew a certificate with the same key", Target::local_cluster, certificate_renew,
-         {out, days, {"--password-stdin", "", "Read the PKCS #12 password from standard input (default: changeit)"}},
+
+        {section::security,
+         "certificate renew",
+         "SERIAL",
+         "Renew a certificate with the same key",
+         Target::local_cluster,
+         certificate_renew,
+         {out,
+          days,
+          {"--password-stdin", "", "Read the PKCS #12 password from standard input (default: changeit)"}},
          "  ripariumctl certificate renew 4F1A9C --out app-files"},
-        {section::security, "certificate revoke", "[SERIAL]", "Revoke a client certificate", Target::local_cluster, certificate_revoke,
+
+        {section::security,
+         "certificate revoke",
+         "[SERIAL]",
+         "Revoke a client certificate",
+         Target::local_cluster,
+         certificate_revoke,
          {{"--name", "NAME", "Revoke all certificates with this subject, e.g. CN=app"}, yes_option},
          "  ripariumctl certificate revoke --name CN=app"},
-        {section::security, "certificate import", "CERTIFICATE KEY-FILE", "Import your own CA or a broker certificate", Target::local_cluster, certificate_import,
+
+        {section::security,
+         "certificate import",
+         "CERTIFICATE KEY-FILE",
+         "Import your own CA or a broker certificate",
+         Target::local_cluster,
+         certificate_import,
          {{"--broker", "ID", "Use it as this broker's server certificate (default: use it as the CA)"},
-          {"--ca-certificate", "FILE", "With --broker, the CA certificate that signed it"}, yes_option},
-         "Both are PEM files, and the key must be unencrypted. To undo, run 'certificate reset' or import security/former-ca-* from the data folder.\n  ripariumctl certificate import ca.pem ca.key"},
-        {section::security, "certificate reset", "", "Replace the CA with a newly generated one", Target::local_cluster, certificate_reset,
+          {"--ca-certificate", "FILE", "With --broker, the CA certificate that signed it"},
+          yes_option},
+         "Both are PEM files, and the key must be unencrypted. "
+         "To undo, run 'certificate reset' or import security/former-ca-* from the data folder.\n"
+         "  ripariumctl certificate import ca.pem ca.key"},
+
+        {section::security,
+         "certificate reset",
+         "",
+         "Replace the CA with a newly generated one",
+         Target::local_cluster,
+         certificate_reset,
          {{"--broker", "ID", "Only discard this broker's imported certificate"}, yes_option},
          "  ripariumctl certificate reset --broker 1"},
     };
 }
-// clang-format on
 
 } // namespace ctl

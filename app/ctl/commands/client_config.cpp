@@ -150,20 +150,26 @@ int client_config(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands client_config_commands() {
     return {
-        {section::security, "client-config", "", "Generate a client configuration", Target::local_cluster, client_config,
-         {{"--for", "java|librdkafka|kcat|python|confluent|node|go", "Client library or tool (default: java)"},
+        {section::security,
+         "client-config",
+         "",
+         "Generate a client configuration",
+         Target::local_cluster,
+         client_config,
+         {{"--for", "java|librdkafka|kcat|python|confluent|node|go",
+           "Client library or tool (default: java)"},
           {"--user", "NAME", "Authenticate as this SASL user"},
-          {"--password-stdin", "", "With --user, read the password from standard input (default: write a placeholder)"},
-          {"--mechanism", "SCRAM-SHA-512|SCRAM-SHA-256|PLAIN", "With --user, the SASL mechanism (default: SCRAM-SHA-512)"},
+          {"--password-stdin", "",
+           "With --user, read the password from standard input (default: write a placeholder)"},
+          {"--mechanism", "SCRAM-SHA-512|SCRAM-SHA-256|PLAIN",
+           "With --user, the SASL mechanism (default: SCRAM-SHA-512)"},
           {"--iam", "", "Authenticate with IAM, using the client's AWS credentials"},
           {"--certificate", "FILE", "Authenticate with this file from `certificate issue`"},
           {"--out", "DIR", "Write files to this folder (default: print the configuration)"}},
          "  ripariumctl client-config --for kcat --user billing"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -157,17 +157,27 @@ int clone_cluster(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands clone_commands() {
     return {
-        {section::documents, "clone", "FILE", "Create a local cluster with another cluster's AZs, topics, configs and ACLs", Target::no_cluster, clone_cluster,
-         {{"--from", "CLUSTER", "The cluster to clone: a context, a data folder or the name of a running cluster"},
+        {section::documents,
+         "clone",
+         "FILE",
+         "Create a local cluster with another cluster's AZs, topics, configs and ACLs",
+         Target::no_cluster,
+         clone_cluster,
+         {{"--from", "CLUSTER",
+           "The cluster to clone: a context, a data folder or the name of a running cluster"},
           {"--records", "N", "Also copy the newest N records of each topic"},
-          {"--keep", "FIELD", "Keep only this field of the records, and replace all others with pseudonyms (recommended for production data)", true},
+          {"--keep", "FIELD",
+           "Keep only this field of the records, "
+           "and replace all others with pseudonyms (recommended for production data)",
+           true},
           {"--mask", "FIELD", "Replace this field of the records with a pseudonym, as copy does", true}},
-         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Schemas are copied with their IDs. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000 --keep status --keep total"},
+         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. "
+         "The source is only read. Schemas are copied with their IDs. "
+         "Users are not cloned, because their passwords cannot be read.\n"
+         "  ripariumctl clone --from production rehearsal.yaml --records 1000 --keep status --keep total"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -119,24 +119,67 @@ int cluster_stop(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands cluster_commands() {
     return {
-        {section::clusters, "cluster list", "", "List your clusters on this machine", Target::no_cluster, cluster_list, {output_option},
-         "Lists the clusters that the window, `serve`, `run` or `aws serve` has started and whose data folder still exists. If exactly one is running, other commands use it without --data-dir.\n  ripariumctl cluster ls -o json"},
-        {section::clusters, "cluster delete", "CLUSTER", "Delete a stopped cluster and its data", Target::no_cluster, cluster_delete, {yes_option},
-         "CLUSTER is a name, a data folder or a cluster file. The folders of its nodes are deleted with everything in them, and so are its remote segments. The cluster file and your other files are kept.\n  ripariumctl cluster delete shop"},
-        {section::clusters, "status", "", "Show the cluster's nodes, health and active faults", Target::any_cluster, cluster_status,
+        {section::clusters,
+         "cluster list",
+         "",
+         "List your clusters on this machine",
+         Target::no_cluster,
+         cluster_list,
+         {output_option},
+         "Lists the clusters that the window, `serve`, "
+         "`run` or `aws serve` has started and whose data folder still exists. "
+         "If exactly one is running, other commands use it without --data-dir.\n"
+         "  ripariumctl cluster ls -o json"},
+
+        {section::clusters,
+         "cluster delete",
+         "CLUSTER",
+         "Delete a stopped cluster and its data",
+         Target::no_cluster,
+         cluster_delete,
+         {yes_option},
+         "CLUSTER is a name, a data folder or a cluster file. "
+         "The folders of its nodes are deleted with everything in them, and so are its remote segments. "
+         "The cluster file and your other files are kept.\n"
+         "  ripariumctl cluster delete shop"},
+
+        {section::clusters,
+         "status",
+         "",
+         "Show the cluster's nodes, health and active faults",
+         Target::any_cluster,
+         cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"}, output_option},
-         "For an external cluster, it also shows the age of the data, and what cannot be read.\n  ripariumctl status --partitions\n  ripariumctl status --context prod -o json"},
-        {section::clusters, "events", "", "Print cluster events, one JSON object per line", Target::any_cluster, cluster_events,
+         "For an external cluster, it also shows the age of the data, and what cannot be read.\n"
+         "  ripariumctl status --partitions\n"
+         "  ripariumctl status --context prod -o json"},
+
+        {section::clusters,
+         "events",
+         "",
+         "Print cluster events, one JSON object per line",
+         Target::any_cluster,
+         cluster_events,
          {{"--follow", "", "Keep printing new events"},
-          {"--all", "", "Include the saved events of earlier runs (default: only those of the cluster's current process)"}},
-         "The events of an external cluster are found by polling, so they require --follow.\n  ripariumctl events -f"},
-        {section::clusters, "stop", "", "Shut down the cluster gracefully", Target::local_cluster, cluster_stop, {yes_option},
-         "If `serve` runs the cluster, that process exits too. A temporary cluster, which `serve --preset` creates without --data-dir, is deleted.\n  ripariumctl stop -d shop.data"},
+          {"--all", "",
+           "Include the saved events of earlier runs (default: "
+           "only those of the cluster's current process)"}},
+         "The events of an external cluster are found by polling, so they require --follow.\n"
+         "  ripariumctl events -f"},
+
+        {section::clusters,
+         "stop",
+         "",
+         "Shut down the cluster gracefully",
+         Target::local_cluster,
+         cluster_stop,
+         {yes_option},
+         "If `serve` runs the cluster, that process exits too. "
+         "A temporary cluster, which `serve --preset` creates without --data-dir, is deleted.\n"
+         "  ripariumctl stop -d shop.data"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -179,19 +179,43 @@ int config_unset(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands config_commands() {
-    const Option rolling{"--rolling", "", "Allow changes to static broker configs, applied with a rolling restart (local cluster only)"};
+    const Option rolling{
+        "--rolling", "",
+        "Allow changes to static broker configs, applied with a rolling restart (local cluster only)"};
     return {
-        {section::kafka, "config describe", "RESOURCE...", "Show the configs of a topic, a broker or the cluster", Target::brokers, config_describe,
+        {section::kafka,
+         "config describe",
+         "RESOURCE...",
+         "Show the configs of a topic, a broker or the cluster",
+         Target::brokers,
+         config_describe,
          {{"--all", "", "Include default values"}, output_option},
-         "RESOURCE is `topic NAME`, `broker ID`, or `cluster` for the cluster-wide broker defaults. Add config keys to show only those. Otherwise, the configs that differ from their defaults are shown.\n  ripariumctl config describe topic orders retention.ms"},
-        {section::kafka, "config set", "[RESOURCE...] KEY=VALUE...", "Set configs", Target::brokers, config_set, {rolling},
-         "RESOURCE is `topic NAME`, `broker ID`, or `cluster`. With --rolling, it can be omitted.\n  ripariumctl config set topic orders retention.ms=3600000\n  ripariumctl config set --rolling auto.create.topics.enable=true"},
-        {section::kafka, "config unset", "[RESOURCE...] KEY...", "Reset configs to their defaults", Target::brokers, config_unset, {rolling},
+         "RESOURCE is `topic NAME`, `broker ID`, or `cluster` for the cluster-wide broker defaults. "
+         "Add config keys to show only those. "
+         "Otherwise, the configs that differ from their defaults are shown.\n"
+         "  ripariumctl config describe topic orders retention.ms"},
+
+        {section::kafka,
+         "config set",
+         "[RESOURCE...] KEY=VALUE...",
+         "Set configs",
+         Target::brokers,
+         config_set,
+         {rolling},
+         "RESOURCE is `topic NAME`, `broker ID`, or `cluster`. With --rolling, it can be omitted.\n"
+         "  ripariumctl config set topic orders retention.ms=3600000\n"
+         "  ripariumctl config set --rolling auto.create.topics.enable=true"},
+
+        {section::kafka,
+         "config unset",
+         "[RESOURCE...] KEY...",
+         "Reset configs to their defaults",
+         Target::brokers,
+         config_unset,
+         {rolling},
          "  ripariumctl config unset topic orders retention.ms"},
     };
 }
-// clang-format on
 
 } // namespace ctl

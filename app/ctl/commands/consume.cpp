@@ -277,10 +277,14 @@ int consume(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands consume_commands() {
     return {
-        {section::kafka, "consume", "TOPIC", "Print a topic's records and exit at the end of the log", Target::brokers, consume,
+        {section::kafka,
+         "consume",
+         "TOPIC",
+         "Print a topic's records and exit at the end of the log",
+         Target::brokers,
+         consume,
          {{"--follow", "", "Wait for new records; without a start option, print only new ones"},
           {"--from-beginning", "", "With --follow, print the existing records first"},
           {"--tail", "N", "Print the newest N records"},
@@ -290,17 +294,27 @@ Commands consume_commands() {
           {"--max-messages", "N", "Exit after N records"},
           {"--partition", "N", "Read only this partition", true},
           {"--key", "TEXT", "Print only records with exactly this key"},
-          {"--grep", "TEXT", "Print only records whose key, value or headers contain this text, in their bytes or as decoded with the schema registry"},
-          {"--where", "FILTER", "Print only records that match a filter, e.g. '$.status == \"shipped\" && $.total > 10'"},
-          {"--key-format", "TYPE", "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for little-endian), uuid, hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
+          {"--grep", "TEXT",
+           "Print only records whose key, value or headers contain this text, "
+           "in their bytes or as decoded with the schema registry"},
+          {"--where", "FILTER",
+           "Print only records that match a filter, e.g. '$.status == \"shipped\" && $.total > 10'"},
+          {"--key-format", "TYPE",
+           "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for "
+           "little-endian), uuid, hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
           {"--value-format", "TYPE", "Decode values; takes the same types as --key-format"},
           {"--raw", "", "Do not decode keys and values with the schema registry"},
           {"--read-committed", "", "Print only committed records (read_committed)"},
-          {"--format", "FORMAT", "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, %T time in ms, %D time (default: %s\\n)"},
+          {"--format", "FORMAT",
+           "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, "
+           "%T time in ms, %D time (default: %s\\n)"},
           line_output_option},
-         "Records from all partitions are printed in the order in which they were written.\nIn a filter, `$` is the value. You can also use `key`, `headers.NAME`, `partition`, `offset` and `timestamp`.\n  ripariumctl consume orders --tail 10 --follow --format '%p/%o %k: %s\\n'\n  ripariumctl consume orders --value-format avro:order.avsc --where '$.items[*].sku ~ \"R-\"'"},
+         "Records from all partitions are printed in the order in which they were written.\n"
+         "In a filter, `$` is the value. "
+         "You can also use `key`, `headers.NAME`, `partition`, `offset` and `timestamp`.\n"
+         "  ripariumctl consume orders --tail 10 --follow --format '%p/%o %k: %s\\n'\n"
+         "  ripariumctl consume orders --value-format avro:order.avsc --where '$.items[*].sku ~ \"R-\"'"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -202,23 +202,69 @@ int context_discover(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands context_commands() {
     return {
-        {section::contexts, "context list", "", "List the contexts", Target::no_cluster, context_list, {output_option},
-         "The window shows the same contexts.\n  ripariumctl context ls"},
-        {section::contexts, "context show", "[CONTEXT]", "Show a context's settings, without its secrets", Target::no_cluster, context_show, {output_option},
-         "The default is the current context.\n  ripariumctl context show prod"},
-        {section::contexts, "context use", "CONTEXT", "Set the current context", Target::no_cluster, context_use, {},
-         "Commands use the current context unless an option or an environment variable selects a cluster, so it never applies inside `run`. The name `local` returns to your local clusters.\n  ripariumctl context use staging\n  ripariumctl context use local"},
-        {section::contexts, "context test", "[CONTEXT]", "Test a connection step by step", Target::no_cluster, context_test,
-         {{"--bootstrap-server", "HOST:PORT", "Test these servers instead of a saved context"}, command_config_option, command_property_option, socks_proxy_option, output_option},
-         "Checks the settings, DNS, TCP, TLS, SASL, ApiVersions, the advertised addresses and authorization. It names the first step that fails and how to fix it, and then exits with 1.\n  ripariumctl context test prod\n  ripariumctl context test -b kafka.example.com:9093 --command-config client.properties"},
-        {section::contexts, "context discover", "", "List the Amazon MSK clusters of an AWS profile", Target::no_cluster, context_discover,
+        {section::contexts,
+         "context list",
+         "",
+         "List the contexts",
+         Target::no_cluster,
+         context_list,
+         {output_option},
+         "The window shows the same contexts.\n"
+         "  ripariumctl context ls"},
+
+        {section::contexts,
+         "context show",
+         "[CONTEXT]",
+         "Show a context's settings, without its secrets",
+         Target::no_cluster,
+         context_show,
+         {output_option},
+         "The default is the current context.\n"
+         "  ripariumctl context show prod"},
+
+        {section::contexts,
+         "context use",
+         "CONTEXT",
+         "Set the current context",
+         Target::no_cluster,
+         context_use,
+         {},
+         "Commands use the current context unless an option or an environment variable selects a cluster, "
+         "so it never applies inside `run`. "
+         "The name `local` returns to your local clusters.\n"
+         "  ripariumctl context use staging\n"
+         "  ripariumctl context use local"},
+
+        {section::contexts,
+         "context test",
+         "[CONTEXT]",
+         "Test a connection step by step",
+         Target::no_cluster,
+         context_test,
+         {{"--bootstrap-server", "HOST:PORT", "Test these servers instead of a saved context"},
+          command_config_option,
+          command_property_option,
+          socks_proxy_option,
+          output_option},
+         "Checks the settings, DNS, TCP, TLS, SASL, ApiVersions, "
+         "the advertised addresses and authorization. "
+         "It names the first step that fails and how to fix it, and then exits with 1.\n"
+         "  ripariumctl context test prod\n"
+         "  ripariumctl context test -b kafka.example.com:9093 --command-config client.properties"},
+
+        {section::contexts,
+         "context discover",
+         "",
+         "List the Amazon MSK clusters of an AWS profile",
+         Target::no_cluster,
+         context_discover,
          {aws_profile_option, aws_region_option, output_option},
-         "Add one of them with `context add NAME --msk-cluster CLUSTER`. This needs the permissions kafka:ListClustersV2 and kafka:GetBootstrapBrokers.\n  ripariumctl context discover --profile dev --region eu-west-1"},
+         "Add one of them with `context add NAME --msk-cluster CLUSTER`. "
+         "This needs the permissions kafka:ListClustersV2 and kafka:GetBootstrapBrokers.\n"
+         "  ripariumctl context discover --profile dev --region eu-west-1"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -222,36 +222,71 @@ int context_remove(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands context_edit_commands() {
     const Option servers{"--bootstrap-server", "HOST:PORT", "Comma-separated bootstrap servers"};
     const Option username{"--username", "NAME", "User name for SCRAM or PLAIN; asks for the password"};
     const Option password{"--password-stdin", "", "Read the password from the first line of standard input"};
-    const Option secret{"--secret", "PROPERTY", "Ask for a secret property such as ssl.keystore.password, or read it from the next line of standard input", true};
-    const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
+    const Option secret{"--secret", "PROPERTY",
+                        "Ask for a secret property such as ssl.keystore.password, "
+                        "or read it from the next line of standard input",
+                        true};
+    const Option prometheus{"--prometheus-port", "PORT",
+                            "Read rates from this port of every broker; MSK uses 11001", true};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
-    const Option production{"--production", "", "Require the typed name for every change that can lose data or lock clients out"};
+    const Option production{"--production", "",
+                            "Require the typed name for every change that can lose data or lock clients out"};
     return {
-        {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
-         with_feature_options({servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production},
-          &Feature::context_options,
-          {{"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
-          {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}}),
-         "The context is read-only unless you pass --read-write. Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
-         "  ripariumctl context add prod -b kafka.example.com:9093 --command-config client.properties --production\n"
-         "  ripariumctl context add staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X sasl.mechanism=SCRAM-SHA-512 --username alice\n"
+        {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster",
+         Target::no_cluster, context_add,
+         with_feature_options({servers, command_config_option, command_property_option, username, password,
+                               secret, socks_proxy_option, prometheus, read_write, production},
+                              &Feature::context_options,
+                              {{"--msk-cluster", "CLUSTER",
+                                "Take the settings from the Amazon MSK cluster with this name or ARN"},
+                               aws_profile_option,
+                               aws_region_option,
+                               {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls",
+                                "The MSK listener (default: the first that `context discover` shows)"}}),
+         "The context is read-only unless you pass --read-write. "
+         "Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
+         "  ripariumctl context add prod -b kafka.example.com:9093 --command-config client.properties "
+         "--production\n"
+         "  ripariumctl context add staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X "
+         "sasl.mechanism=SCRAM-SHA-512 "
+         "--username alice\n"
          "  ripariumctl context add orders --msk-cluster orders --profile dev"},
+
         {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
-         with_feature_options({servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
-          username, password, secret, socks_proxy_option, prometheus},
-          &Feature::context_options,
-          {read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
-          {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}}),
-         "--command-config replaces all client properties. An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, --connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n  ripariumctl context set staging --read-write"},
-        {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
+         with_feature_options({servers,
+                               command_config_option,
+                               command_property_option,
+                               {"--delete-property", "PROPERTY", "Delete a client property", true},
+                               username,
+                               password,
+                               secret,
+                               socks_proxy_option,
+                               prometheus},
+                              &Feature::context_options,
+                              {read_write,
+                               {"--read-only", "", "Refuse changes to the cluster"},
+                               production,
+                               {"--no-production", "", "Remove the production mark"},
+                               {"--accept-cluster-id", "",
+                                "Accept the different cluster that the last connection has reported"}}),
+         "--command-config replaces all client properties. "
+         "An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, "
+         "--connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n"
+         "  ripariumctl context set staging --read-write"},
+
+        {section::contexts,
+         "context remove",
+         "CONTEXT...",
+         "Remove contexts and their stored secrets",
+         Target::no_cluster,
+         context_remove,
+         {yes_option},
          "  ripariumctl context rm staging"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -177,26 +177,44 @@ int copy_topics(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands copy_commands() {
     return {
-        {section::clusters, "copy", "", "Copy topics, records, schemas, group offsets and ACLs to another cluster", Target::no_cluster, copy_topics,
-         {{"--from", "CONTEXT", "Read from this cluster"}, {"--to", "CONTEXT", "Write to this cluster"},
+        {section::clusters,
+         "copy",
+         "",
+         "Copy topics, records, schemas, group offsets and ACLs to another cluster",
+         Target::no_cluster,
+         copy_topics,
+         {{"--from", "CONTEXT", "Read from this cluster"},
+          {"--to", "CONTEXT", "Write to this cluster"},
           {"--topic", "PATTERN", "Copy the topics whose whole name matches this regular expression", true},
           {"--groups", "", "Also copy the offsets of the groups that consume these topics"},
           {"--acls", "", "Also copy the ACLs of these topics and groups"},
-          {"--schemas", "", "Copy all subjects of the schema registry with their IDs; --topic is then optional"},
+          {"--schemas", "",
+           "Copy all subjects of the schema registry with their IDs; --topic is then optional"},
           {"--follow", "", "Keep copying new records, topics and group offsets until Ctrl+C"},
           {"--throttle", "RATE", "Limit the bandwidth, e.g. 10MB/s"},
           {"--newest", "N", "Copy at most N records of each topic, evenly from the ends of its partitions"},
-          {"--keep", "FIELD", "Keep only this field, e.g. status, order.total or @key, and replace all others with pseudonyms (recommended for production data)", true},
-          {"--mask", "FIELD", "Replace this field with a pseudonym, e.g. email, customer.name, @key or @header.user; a record that cannot be masked, or has the value elsewhere, is left out", true},
-          {"--no-verify", "", "Do not compare the counts and checksums of both clusters at the end"}, confirm_option, output_option},
-         "Each cluster is a context, the name or data folder of a running local cluster, or `local`. The source is only read. Each committed record is written exactly once: run the same command again to resume an interrupted copy, or to copy what is new. The copy keeps its checkpoints in the topic __riparium_copy on the target.\n"
-         "  ripariumctl copy --from prod --to local --topic orders --newest 1000 --keep status --keep total\n"
+          {"--keep", "FIELD",
+           "Keep only this field, e.g. status, order.total or @key, "
+           "and replace all others with pseudonyms (recommended for production data)",
+           true},
+          {"--mask", "FIELD",
+           "Replace this field with a pseudonym, e.g. email, customer.name, @key or @header.user; "
+           "a record that cannot be masked, or has the value elsewhere, is left out",
+           true},
+          {"--no-verify", "", "Do not compare the counts and checksums of both clusters at the end"},
+          confirm_option,
+          output_option},
+         "Each cluster is a context, the name or data folder of a running local cluster, or `local`. "
+         "The source is only read. "
+         "Each committed record is written exactly once: "
+         "run the same command again to resume an interrupted copy, or to copy what is new. "
+         "The copy keeps its checkpoints in the topic __riparium_copy on the target.\n"
+         "  ripariumctl copy --from prod --to local --topic orders --newest 1000 --keep status "
+         "--keep total\n"
          "  ripariumctl copy --from old --to new --topic orders --topic payments --groups --acls --follow"},
     };
 }
-// clang-format on
 
 } // namespace ctl

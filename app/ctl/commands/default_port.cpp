@@ -50,14 +50,20 @@ int use_default_port(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands default_port_commands() {
     return {
-        {section::clusters, "cluster use-default-port", "", "Make this cluster answer on localhost:9092", Target::local_cluster, use_default_port,
+        {section::clusters,
+         "cluster use-default-port",
+         "",
+         "Make this cluster answer on localhost:9092",
+         Target::local_cluster,
+         use_default_port,
          {{"--release", "", "Give the port up instead, so that no cluster answers there"}},
-         "One cluster also answers on localhost:9092, the default address of most Kafka clients. It is your first cluster until you choose another. `cluster list` shows which. Clusters of `run` never take the port.\n  ripariumctl cluster use-default-port -d shop.data"},
+         "One cluster also answers on localhost:9092, the default address of most Kafka clients. "
+         "It is your first cluster until you choose another. `cluster list` shows which. "
+         "Clusters of `run` never take the port.\n"
+         "  ripariumctl cluster use-default-port -d shop.data"},
     };
 }
-// clang-format on
 
 } // namespace ctl

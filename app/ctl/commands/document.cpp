@@ -304,28 +304,70 @@ int print_document_schema(const Invocation&) {
 
 } // namespace
 
-// clang-format off
 Commands document_commands() {
-    const Option allow_incomplete{"--allow-incomplete", "", "Continue without the parts that an outage makes unreadable"};
+    const Option allow_incomplete{"--allow-incomplete", "",
+                                  "Continue without the parts that an outage makes unreadable"};
     return {
-        {section::documents, "apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers, apply_document,
-         with_feature_options({{"--file", "FILE", "The cluster file, in JSON or YAML"},
-          {"--dry-run", "", "Show the plan, and change nothing"},
-          {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"}},
-          &Feature::document_options, {output_option, yes_option}),
-         "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
-        {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file", Target::brokers, dump_document,
-         with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}, allow_incomplete}, &Feature::document_options, {}),
-         "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning. If an outage makes a part unreadable, the command fails and prints no file.\n  ripariumctl dump > shop.yaml"},
-        {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
+        {section::documents, "apply", "",
+         "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers,
+         apply_document,
+         with_feature_options(
+             {{"--file", "FILE", "The cluster file, in JSON or YAML"},
+              {"--dry-run", "", "Show the plan, and change nothing"},
+              {"--prune", "",
+               "Also delete what the file's sections do not declare, including config overrides"}},
+             &Feature::document_options, {output_option, yes_option}),
+         "The plan is checked against the cluster first, "
+         "and nothing is changed unless every step is possible. "
+         "A second apply changes nothing. The file's layout is ignored. "
+         "A section that the file omits is never pruned, nor are internal topics.\n"
+         "  ripariumctl apply -f shop.yaml --dry-run\n"
+         "  ripariumctl apply -f shop.yaml --context staging --prune"},
+
+        {section::documents, "dump", "",
+         "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file",
+         Target::brokers, dump_document,
+         with_feature_options({{"--output", "yaml|json", "Output format (default: yaml)"}, allow_incomplete},
+                              &Feature::document_options, {}),
+         "The file contains no records, passwords or internal topics. "
+         "What the cluster does not support or permit is left out with a warning. "
+         "If an outage makes a part unreadable, the command fails and prints no file.\n"
+         "  ripariumctl dump > shop.yaml"},
+
+        {section::documents,
+         "compare",
+         "CLUSTER CLUSTER",
+         "Show the differences between two clusters or cluster files",
+         Target::no_cluster,
+         compare_clusters,
          {output_option, allow_incomplete},
-         "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
-        {section::documents, "document validate", "FILE", "Check a cluster file, its seeds and its schemas without a cluster", Target::no_cluster, validate_document, {},
-         "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},
-        {section::documents, "document schema", "", "Print the JSON Schema of cluster files", Target::no_cluster, print_document_schema, {},
+         "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, "
+         "or a cluster file. "
+         "Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, "
+         "and the broker settings that affect clients are compared. "
+         "The exit code is 0 without differences, 1 with differences and 2 after an error.\n"
+         "  ripariumctl compare staging production\n"
+         "  ripariumctl compare local shop.yaml"},
+
+        {section::documents,
+         "document validate",
+         "FILE",
+         "Check a cluster file, its seeds and its schemas without a cluster",
+         Target::no_cluster,
+         validate_document,
+         {},
+         "If the file has a layout, its topics are also checked against that local cluster.\n"
+         "  ripariumctl document validate shop.yaml"},
+
+        {section::documents,
+         "document schema",
+         "",
+         "Print the JSON Schema of cluster files",
+         Target::no_cluster,
+         print_document_schema,
+         {},
          "  ripariumctl document schema > cluster.schema.json"},
     };
 }
-// clang-format on
 
 } // namespace ctl

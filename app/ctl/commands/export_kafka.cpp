@@ -41,14 +41,21 @@ int export_kafka(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands export_kafka_commands() {
     return {
-        {section::clusters, "export-kafka", "", "Export a stopped cluster to Apache Kafka", Target::local_cluster, export_kafka,
-         {{"--master-key", "FILE", "Master key of an encrypted cluster, which is decrypted permanently"}, yes_option},
-         "Writes DIR/kafka/NODE.properties and a README.md. Apache Kafka 4 starts with these files on the same data folders. Remote segments are first copied back to every replica.\n  ripariumctl export-kafka -d shop.data"},
+        {section::clusters,
+         "export-kafka",
+         "",
+         "Export a stopped cluster to Apache Kafka",
+         Target::local_cluster,
+         export_kafka,
+         {{"--master-key", "FILE", "Master key of an encrypted cluster, which is decrypted permanently"},
+          yes_option},
+         "Writes DIR/kafka/NODE.properties and a README.md. "
+         "Apache Kafka 4 starts with these files on the same data folders. "
+         "Remote segments are first copied back to every replica.\n"
+         "  ripariumctl export-kafka -d shop.data"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -233,18 +233,35 @@ int group_delete(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands group_commands() {
     return {
-        {section::kafka, "group list", "", "List consumer groups and their lag", Target::brokers, group_list, {output_option},
+        {section::kafka,
+         "group list",
+         "",
+         "List consumer groups and their lag",
+         Target::brokers,
+         group_list,
+         {output_option},
          "  ripariumctl group ls"},
-        {section::kafka, "group describe", "GROUP...", "Show a group's members, offsets and lag per partition", Target::brokers, group_describe,
+
+        {section::kafka,
+         "group describe",
+         "GROUP...",
+         "Show a group's members, offsets and lag per partition",
+         Target::brokers,
+         group_describe,
          {output_option},
          "  ripariumctl group describe billing"},
-        {section::kafka, "group delete", "GROUP...", "Delete consumer groups and their committed offsets", Target::brokers, group_delete, {yes_option},
+
+        {section::kafka,
+         "group delete",
+         "GROUP...",
+         "Delete consumer groups and their committed offsets",
+         Target::brokers,
+         group_delete,
+         {yes_option},
          "  ripariumctl group rm billing"},
     };
 }
-// clang-format on
 
 } // namespace ctl

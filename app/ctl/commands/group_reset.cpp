@@ -179,23 +179,31 @@ int group_reset(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands group_reset_commands() {
     return {
-        {section::kafka, "group reset", "GROUP", "Reset a consumer group's offsets", Target::brokers, group_reset,
+        {section::kafka,
+         "group reset",
+         "GROUP",
+         "Reset a consumer group's offsets",
+         Target::brokers,
+         group_reset,
          {{"--to-earliest", "", "Reset to the earliest offset"},
           {"--to-latest", "", "Reset to the latest offset"},
           {"--to-offset", "N", "Reset to this offset in each partition"},
           {"--to-datetime", "TIME", "Reset to this time: 10min (ago), 2026-05-04, \"2026-05-04 10:30\""},
           {"--shift-by", "N", "Shift the offsets by N, which can be negative"},
-          {"--topic", "TOPIC[:PARTITIONS]", "Reset only this topic or these partitions, e.g. orders:0,2, even if the group has never consumed them", true},
+          {"--topic", "TOPIC[:PARTITIONS]",
+           "Reset only this topic or these partitions, e.g. orders:0,2, "
+           "even if the group has never consumed them",
+           true},
           {"--partition", "N", "With one --topic, reset only this partition", true},
-          {"--dry-run", "", "Show the old and new offsets without committing"}, yes_option, output_option},
+          {"--dry-run", "", "Show the old and new offsets without committing"},
+          yes_option,
+          output_option},
          "The group must have no members.\n"
          "  ripariumctl group reset billing --topic orders --shift-by -100 --dry-run\n"
          "  ripariumctl group reset billing --topic orders:0,2 --to-earliest"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -136,25 +136,70 @@ int key_re_encrypt(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands key_commands() {
     const Option master{"--master-key", "FILE", "Master key file of the cluster"};
     return {
-        {section::security, "key list", "", "List the keys for encryption at rest", Target::local_cluster, key_list, {master, output_option},
-         "Each remote segment counts as one file.\n  ripariumctl key ls --master-key master.key"},
-        {section::security, "key rotate", "", "Create a new key and use it for new files", Target::local_cluster, key_rotate, {master},
+        {section::security,
+         "key list",
+         "",
+         "List the keys for encryption at rest",
+         Target::local_cluster,
+         key_list,
+         {master, output_option},
+         "Each remote segment counts as one file.\n"
+         "  ripariumctl key ls --master-key master.key"},
+
+        {section::security,
+         "key rotate",
+         "",
+         "Create a new key and use it for new files",
+         Target::local_cluster,
+         key_rotate,
+         {master},
          "  ripariumctl key rotate --master-key master.key"},
-        {section::security, "key re-encrypt", "", "Re-encrypt a stopped cluster with the newest key", Target::local_cluster, key_re_encrypt, {master},
+
+        {section::security,
+         "key re-encrypt",
+         "",
+         "Re-encrypt a stopped cluster with the newest key",
+         Target::local_cluster,
+         key_re_encrypt,
+         {master},
          "  ripariumctl key re-encrypt -d shop.data --master-key master.key"},
-        {section::security, "key disable|enable", "NUMBER", "Disable or enable an encryption key", Target::local_cluster, key_change, {master},
-         "Files that are encrypted with a disabled key cannot be opened. `key list` shows the key numbers.\n  ripariumctl key disable 1 --master-key master.key"},
-        {section::security, "key delete", "NUMBER", "Schedule an encryption key for deletion", Target::local_cluster, key_change,
-         {master, {"--days", "N", "Waiting period, 7 to 30 days (default: 30)"}, yes_option}, "A key that still encrypts files cannot be deleted, so run `key re-encrypt` first. To cancel the deletion, run `key enable`.\n  ripariumctl key delete 1 --days 7 --master-key master.key"},
-        {section::security, "decrypt", "", "Remove encryption at rest from a stopped cluster", Target::local_cluster, decrypt, {master, yes_option},
-         "Afterwards, `export-kafka` can export it to Apache Kafka.\n  ripariumctl decrypt -d shop.data --master-key master.key"},
+
+        {section::security,
+         "key disable|enable",
+         "NUMBER",
+         "Disable or enable an encryption key",
+         Target::local_cluster,
+         key_change,
+         {master},
+         "Files that are encrypted with a disabled key cannot be opened. "
+         "`key list` shows the key numbers.\n"
+         "  ripariumctl key disable 1 --master-key master.key"},
+
+        {section::security,
+         "key delete",
+         "NUMBER",
+         "Schedule an encryption key for deletion",
+         Target::local_cluster,
+         key_change,
+         {master, {"--days", "N", "Waiting period, 7 to 30 days (default: 30)"}, yes_option},
+         "A key that still encrypts files cannot be deleted, so run `key re-encrypt` first. "
+         "To cancel the deletion, run `key enable`.\n"
+         "  ripariumctl key delete 1 --days 7 --master-key master.key"},
+
+        {section::security,
+         "decrypt",
+         "",
+         "Remove encryption at rest from a stopped cluster",
+         Target::local_cluster,
+         decrypt,
+         {master, yes_option},
+         "Afterwards, `export-kafka` can export it to Apache Kafka.\n"
+         "  ripariumctl decrypt -d shop.data --master-key master.key"},
     };
 }
-// clang-format on
 
 int decrypt(const Invocation& call) {
     auto at_rest = at_rest_of(call, true);

@@ -85,21 +85,44 @@ int logs_deliver(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands logs_commands() {
     static const std::string categories = fmt::format("{}", fmt::join(base::log::categories, "|"));
     return {
-        {section::monitoring, "logs", "", "Print broker and controller logs", Target::local_cluster, logs,
-         {{"--follow", "", "Keep printing new lines"}, {"--tail", "N", "Print the newest N lines (default: 100)"}, {"--since", "TIME", "Start at this time: 10min (ago), 2026-05-04"},
-          broker_filter_option, {"--category", categories, "Filter by category"}, {"--level", "debug|info|warn|error", "Minimum level"},
-          {"--grep", "TEXT", "Print only lines that contain this text"}, line_output_option},
+        {section::monitoring,
+         "logs",
+         "",
+         "Print broker and controller logs",
+         Target::local_cluster,
+         logs,
+         {{"--follow", "", "Keep printing new lines"},
+          {"--tail", "N", "Print the newest N lines (default: 100)"},
+          {"--since", "TIME", "Start at this time: 10min (ago), 2026-05-04"},
+          broker_filter_option,
+          {"--category", categories, "Filter by category"},
+          {"--level", "debug|info|warn|error", "Minimum level"},
+          {"--grep", "TEXT", "Print only lines that contain this text"},
+          line_output_option},
          "  ripariumctl logs --broker 1 --level warn -f"},
-        {section::monitoring, "logs level", "[CATEGORY debug|info|warn|error|off]", "Show or set the log level of each category", Target::local_cluster, logs_level, {},
+
+        {section::monitoring,
+         "logs level",
+         "[CATEGORY debug|info|warn|error|off]",
+         "Show or set the log level of each category",
+         Target::local_cluster,
+         logs_level,
+         {},
          "  ripariumctl logs level net debug"},
-        {section::monitoring, "logs deliver", "[DIR]", "Deliver broker logs as gzip files in MSK's S3 layout", Target::local_cluster, logs_deliver, {{"--stop", "", "Stop log delivery"}},
-         "Logs are delivered immediately, every minute, and when the cluster stops.\n  ripariumctl logs deliver broker-logs"},
+
+        {section::monitoring,
+         "logs deliver",
+         "[DIR]",
+         "Deliver broker logs as gzip files in MSK's S3 layout",
+         Target::local_cluster,
+         logs_deliver,
+         {{"--stop", "", "Stop log delivery"}},
+         "Logs are delivered immediately, every minute, and when the cluster stops.\n"
+         "  ripariumctl logs deliver broker-logs"},
     };
 }
-// clang-format on
 
 } // namespace ctl

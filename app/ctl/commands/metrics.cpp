@@ -508,65 +508,178 @@ int alarm_recommended(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 constexpr Option metric_topic_option{"--topic", "TOPIC", "Filter by topic"};
 constexpr Option metric_group_option{"--group", "GROUP", "Filter by consumer group"};
-constexpr Option metric_by_option{"--by", "none|broker|topic|group|partition", "Group by this dimension (default: the metric's own dimension)"};
-constexpr Option metric_statistic_option{"--statistic", "Average|Sum|Minimum|Maximum", "Statistic over the per-second values of a period (default: Average). Beyond the last hour, a sum of several series is an estimate"};
+constexpr Option metric_by_option{"--by", "none|broker|topic|group|partition",
+                                  "Group by this dimension (default: the metric's own dimension)"};
+constexpr Option metric_statistic_option{
+    "--statistic", "Average|Sum|Minimum|Maximum",
+    "Statistic over the per-second values of a period (default: Average). "
+    "Beyond the last hour, a sum of several series is an estimate"};
 
 Commands metrics_commands() {
     return {
-        {section::monitoring, "top", "", "Show a live view of brokers, topics, groups and clients", Target::any_cluster, top, {{"--once", "", "Print one snapshot and exit (default without a terminal)"}},
-         "On an external cluster, rates appear after two polls. Clients are not listed, and some columns need the Prometheus ports of a context.\n  ripariumctl top --once\n  ripariumctl top --context staging"},
-        {section::monitoring, "metrics", "[METRIC...]", "Show MSK metrics for the last second", Target::any_cluster, metrics_now,
-         {{"--level", "DEFAULT|PER_BROKER|PER_TOPIC_PER_BROKER|PER_TOPIC_PER_PARTITION|ALL", "MSK monitoring level; ALL adds Riparium's own metrics (default: DEFAULT)"},
-          {"--follow", "", "Keep printing every second"}, line_output_option},
-         "Request time metrics have a value only in seconds that had such a request. A broker that is down or frozen reports no metrics. On an external cluster, the command fails with the reason if a named metric cannot be known.\n  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
-        {section::monitoring, "metrics list", "", "List all metrics with their descriptions", Target::local_cluster, metrics_list, {output_option},
+        {section::monitoring,
+         "top",
+         "",
+         "Show a live view of brokers, topics, groups and clients",
+         Target::any_cluster,
+         top,
+         {{"--once", "", "Print one snapshot and exit (default without a terminal)"}},
+         "On an external cluster, rates appear after two polls. "
+         "Clients are not listed, and some columns need the Prometheus ports of a context.\n"
+         "  ripariumctl top --once\n"
+         "  ripariumctl top --context staging"},
+
+        {section::monitoring,
+         "metrics",
+         "[METRIC...]",
+         "Show MSK metrics for the last second",
+         Target::any_cluster,
+         metrics_now,
+         {{"--level", "DEFAULT|PER_BROKER|PER_TOPIC_PER_BROKER|PER_TOPIC_PER_PARTITION|ALL",
+           "MSK monitoring level; ALL adds Riparium's own metrics (default: DEFAULT)"},
+          {"--follow", "", "Keep printing every second"},
+          line_output_option},
+         "Request time metrics have a value only in seconds that had such a request. "
+         "A broker that is down or frozen reports no metrics. "
+         "On an external cluster, the command fails with the reason if a named metric cannot be known.\n"
+         "  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
+
+        {section::monitoring,
+         "metrics list",
+         "",
+         "List all metrics with their descriptions",
+         Target::local_cluster,
+         metrics_list,
+         {output_option},
          "  ripariumctl metrics ls"},
-        {section::monitoring, "metrics history", "METRIC", "Show a metric's stored history", Target::any_cluster, metrics_history,
-         {{"--last", "TIME", "Time range, e.g. 2h (default: 1min)"}, {"--period", "TIME", "Period of each data point (default: 1s)"}, metric_statistic_option, metric_by_option, broker_filter_option, metric_topic_option, metric_group_option, line_output_option},
-         "Retention is one hour at 1 s resolution, one day at 10 s, and 30 days at 1 min. Beyond the last hour, Minimum and Maximum over several series are bounds, not exact values.\n  ripariumctl metrics history BytesInPerSec --by topic --last 1h --period 1min"},
+
+        {section::monitoring,
+         "metrics history",
+         "METRIC",
+         "Show a metric's stored history",
+         Target::any_cluster,
+         metrics_history,
+         {{"--last", "TIME", "Time range, e.g. 2h (default: 1min)"},
+          {"--period", "TIME", "Period of each data point (default: 1s)"},
+          metric_statistic_option,
+          metric_by_option,
+          broker_filter_option,
+          metric_topic_option,
+          metric_group_option,
+          line_output_option},
+         "Retention is one hour at 1 s resolution, one day at 10 s, and 30 days at 1 min. "
+         "Beyond the last hour, Minimum and Maximum over several series are bounds, not exact values.\n"
+         "  ripariumctl metrics history BytesInPerSec --by topic --last 1h --period 1min"},
     };
 }
 
 Commands prometheus_commands() {
     return {
-        {section::monitoring, "metrics open|close", "", "Open or close Prometheus ports 11001 and 11002", Target::local_cluster, metrics_switch, {},
+        {section::monitoring,
+         "metrics open|close",
+         "",
+         "Open or close Prometheus ports 11001 and 11002",
+         Target::local_cluster,
+         metrics_switch,
+         {},
          "  ripariumctl metrics open"},
-        {section::monitoring, "metrics export", "prometheus|grafana", "Print a Prometheus scrape config or a Grafana dashboard", Target::local_cluster, metrics_export, {},
+
+        {section::monitoring,
+         "metrics export",
+         "prometheus|grafana",
+         "Print a Prometheus scrape config or a Grafana dashboard",
+         Target::local_cluster,
+         metrics_export,
+         {},
          "  ripariumctl metrics export prometheus > prometheus.yml"},
     };
 }
 
 Commands client_health_commands() {
     return {
-        {section::monitoring, "clients", "", "List clients with their health and configuration advice", Target::local_cluster, clients,
+        {section::monitoring,
+         "clients",
+         "",
+         "List clients with their health and configuration advice",
+         Target::local_cluster,
+         clients,
          {{"--client-id", "NAME", "List only this client ID"}, output_option},
-         "A client is healthy, degraded, failing or disconnected. The causes are denied, errors, no_response, lag_stalled, lag_growing, retrying and throttled.\n  ripariumctl clients -o json"},
+         "A client is healthy, degraded, failing or disconnected. "
+         "The causes are denied, errors, no_response, lag_stalled, lag_growing, retrying and throttled.\n"
+         "  ripariumctl clients -o json"},
     };
 }
 
 Commands alarm_commands() {
     return {
-        {{}, "alarm", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option}, {}},
-        {section::monitoring, "alarm list", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option},
+        {{},
+         "alarm",
+         "",
+         "List alarms and their states",
+         Target::any_cluster,
+         alarm_list,
+         {line_output_option},
+         {}},
+
+        {section::monitoring,
+         "alarm list",
+         "",
+         "List alarms and their states",
+         Target::any_cluster,
+         alarm_list,
+         {line_output_option},
          "  ripariumctl alarm ls"},
-        {section::monitoring, "alarm add", "NAME", "Create an alarm on a metric", Target::any_cluster, alarm_add,
-         {{"--metric", "METRIC", "Metric to evaluate"}, {"--above", "N", "Alarm if the value is > N, in the metric's unit"}, {"--at-least", "N", "Alarm if the value is >= N"},
-          {"--below", "N", "Alarm if the value is < N"}, {"--at-most", "N", "Alarm if the value is <= N"}, metric_statistic_option, {"--period", "TIME", "Evaluation period, at least 1s (default: 10s)"},
-          {"--periods", "N", "Consecutive breaching periods required for ALARM (default: 1)"}, metric_by_option, broker_filter_option, metric_topic_option, metric_group_option,
-          {"--treat-missing-data", "missing|ignore|breaching|notBreaching", "Without data, go to INSUFFICIENT_DATA, keep the state, go to ALARM, or go to OK (default: missing)"},
-          {"--command", "TEXT", "Run this with sh, for at most 5s, on entering and leaving ALARM; RIPARIUM_ALARM holds the state as JSON"},
-          {"--webhook", "URL", "POST the same JSON to this URL, retrying the latest state until it is accepted"}, {"--no-notify", "", "Do not show desktop notifications"},
+
+        {section::monitoring,
+         "alarm add",
+         "NAME",
+         "Create an alarm on a metric",
+         Target::any_cluster,
+         alarm_add,
+         {{"--metric", "METRIC", "Metric to evaluate"},
+          {"--above", "N", "Alarm if the value is > N, in the metric's unit"},
+          {"--at-least", "N", "Alarm if the value is >= N"},
+          {"--below", "N", "Alarm if the value is < N"},
+          {"--at-most", "N", "Alarm if the value is <= N"},
+          metric_statistic_option,
+          {"--period", "TIME", "Evaluation period, at least 1s (default: 10s)"},
+          {"--periods", "N", "Consecutive breaching periods required for ALARM (default: 1)"},
+          metric_by_option,
+          broker_filter_option,
+          metric_topic_option,
+          metric_group_option,
+          {"--treat-missing-data", "missing|ignore|breaching|notBreaching",
+           "Without data, go to INSUFFICIENT_DATA, keep the state, go to ALARM, or go to OK (default: "
+           "missing)"},
+          {"--command", "TEXT",
+           "Run this with sh, for at most 5s, on entering and leaving ALARM; "
+           "RIPARIUM_ALARM holds the state as JSON"},
+          {"--webhook", "URL",
+           "POST the same JSON to this URL, retrying the latest state until it is accepted"},
+          {"--no-notify", "", "Do not show desktop notifications"},
           {"--replace", "", "Replace an existing alarm with this name"}},
          "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
-        {section::monitoring, "alarm remove", "NAME", "Delete an alarm", Target::any_cluster, alarm_remove, {yes_option},
+
+        {section::monitoring,
+         "alarm remove",
+         "NAME",
+         "Delete an alarm",
+         Target::any_cluster,
+         alarm_remove,
+         {yes_option},
          "  ripariumctl alarm rm late"},
-        {section::monitoring, "alarm recommended", "", "Restore the alarms that MSK recommends", Target::any_cluster, alarm_recommended, {},
+
+        {section::monitoring,
+         "alarm recommended",
+         "",
+         "Restore the alarms that MSK recommends",
+         Target::any_cluster,
+         alarm_recommended,
+         {},
          "  ripariumctl alarm recommended"},
     };
 }
-// clang-format on
 
 } // namespace ctl

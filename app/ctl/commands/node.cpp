@@ -212,54 +212,165 @@ int reassign_partition(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
-constexpr Option reassignment_throttle_option{"--throttle", "RATE", "Limit the reassignment bandwidth, e.g. 10MB/s"};
+constexpr Option reassignment_throttle_option{"--throttle", "RATE",
+                                              "Limit the reassignment bandwidth, e.g. 10MB/s"};
 
 Commands node_commands() {
     return {
-        {section::nodes, "broker kill|stop|start|freeze|thaw", "ID", "Kill, stop, start, freeze or thaw a broker", Target::local_cluster, node_action, {},
+        {section::nodes,
+         "broker kill|stop|start|freeze|thaw",
+         "ID",
+         "Kill, stop, start, freeze or thaw a broker",
+         Target::local_cluster,
+         node_action,
+         {},
          "  ripariumctl broker kill 2"},
-        {section::nodes, "controller kill|stop|start|freeze|thaw", "ID", "Kill, stop, start, freeze or thaw a controller", Target::local_cluster, node_action, {},
+
+        {section::nodes,
+         "controller kill|stop|start|freeze|thaw",
+         "ID",
+         "Kill, stop, start, freeze or thaw a controller",
+         Target::local_cluster,
+         node_action,
+         {},
          "  ripariumctl controller freeze 101"},
-        {section::nodes, "broker add", "AZ", "Add a broker in an AZ", Target::local_cluster, broker_add,
+
+        {section::nodes,
+         "broker add",
+         "AZ",
+         "Add a broker in an AZ",
+         Target::local_cluster,
+         broker_add,
          {{"--storage-gib", "N", "Disk size in GiB (default: same as the other brokers)"}},
          "  ripariumctl broker add a --storage-gib 100"},
-        {section::nodes, "broker remove", "ID", "Reassign a broker's replicas, then remove it", Target::local_cluster, broker_remove, {reassignment_throttle_option, yes_option},
+
+        {section::nodes,
+         "broker remove",
+         "ID",
+         "Reassign a broker's replicas, then remove it",
+         Target::local_cluster,
+         broker_remove,
+         {reassignment_throttle_option, yes_option},
          "  ripariumctl broker remove 4 --throttle 10MB/s"},
-        {section::nodes, "broker resize", "ID", "Increase a broker's disk size", Target::local_cluster, broker_resize,
+
+        {section::nodes,
+         "broker resize",
+         "ID",
+         "Increase a broker's disk size",
+         Target::local_cluster,
+         broker_resize,
          {{"--storage-gib", "N", "New disk size in GiB"}},
          "  ripariumctl broker resize 1 --storage-gib 2000"},
-        {section::nodes, "broker enforce-volume-size", "on|off", "Refuse writes while a broker's volume is full", Target::local_cluster, broker_enforce_volume_size, {},
-         "Producers get KAFKA_STORAGE_ERROR until the storage grows or space is freed. The setting is saved with the cluster.\n  ripariumctl broker enforce-volume-size on"},
-        {section::nodes, "broker lose-volume", "ID", "Kill a broker and delete its data", Target::local_cluster, broker_lose_volume, {yes_option},
-         "When the broker starts again, it copies its replicas from the other brokers.\n  ripariumctl broker lose-volume 2"},
-        {section::nodes, "broker auto-recovery", "on|off", "Replace failed brokers automatically, as MSK does", Target::local_cluster, broker_auto_recovery,
+
+        {section::nodes,
+         "broker enforce-volume-size",
+         "on|off",
+         "Refuse writes while a broker's volume is full",
+         Target::local_cluster,
+         broker_enforce_volume_size,
+         {},
+         "Producers get KAFKA_STORAGE_ERROR until the storage grows or space is freed. "
+         "The setting is saved with the cluster.\n"
+         "  ripariumctl broker enforce-volume-size on"},
+
+        {section::nodes,
+         "broker lose-volume",
+         "ID",
+         "Kill a broker and delete its data",
+         Target::local_cluster,
+         broker_lose_volume,
+         {yes_option},
+         "When the broker starts again, it copies its replicas from the other brokers.\n"
+         "  ripariumctl broker lose-volume 2"},
+
+        {section::nodes,
+         "broker auto-recovery",
+         "on|off",
+         "Replace failed brokers automatically, as MSK does",
+         Target::local_cluster,
+         broker_auto_recovery,
          {{"--delay", "TIME", "Keep a failed broker down for this long (initially 10s)"}},
-         "A broker has failed if it was killed, is frozen or has lost its volume. A stopped broker stays down. The setting is saved with the cluster.\n  ripariumctl broker auto-recovery on --delay 30s"},
+         "A broker has failed if it was killed, is frozen or has lost its volume. "
+         "A stopped broker stays down. The setting is saved with the cluster.\n"
+         "  ripariumctl broker auto-recovery on --delay 30s"},
     };
 }
 
 Commands cluster_operation_commands() {
     return {
-        {section::nodes, "maintenance", "", "Start a rolling restart of the brokers, as MSK does", Target::local_cluster, maintenance_start,
-         {{"--hold", "TIME", "Keep each broker down for this long, e.g. 5min"}}, "Waits for a healthy cluster before each restart.\n  ripariumctl maintenance --hold 30s"},
-        {section::nodes, "maintenance stop", "", "Cancel the rolling restart after the current broker", Target::local_cluster, maintenance_stop, {},
+        {section::nodes,
+         "maintenance",
+         "",
+         "Start a rolling restart of the brokers, as MSK does",
+         Target::local_cluster,
+         maintenance_start,
+         {{"--hold", "TIME", "Keep each broker down for this long, e.g. 5min"}},
+         "Waits for a healthy cluster before each restart.\n"
+         "  ripariumctl maintenance --hold 30s"},
+
+        {section::nodes,
+         "maintenance stop",
+         "",
+         "Cancel the rolling restart after the current broker",
+         Target::local_cluster,
+         maintenance_stop,
+         {},
          "  ripariumctl maintenance stop"},
-        {section::nodes, "listeners", "LISTENERS", "Set the enabled listeners with a rolling restart", Target::local_cluster,
-         listeners_set, {inter_broker_option, reach_option},
-         "LISTENERS is a comma-separated list of plaintext, tls, mtls, scram, iam and sasl_plaintext. All others are disabled. tls,mtls accepts clients with or without a certificate. --inter-broker and --reach revert to their defaults unless given.\n  ripariumctl listeners tls,scram"},
-        {section::nodes, "firewall set", "[CIDR...]", "Allow client connections only from these address ranges", Target::local_cluster,
-         firewall_set, {}, "CIDR is an address range with optional ports, e.g. 127.0.0.0/8:9092-9096 or ::1. Without a CIDR, all clients are blocked. Existing connections stay open.\n  ripariumctl firewall set 127.0.0.0/8:9096"},
-        {section::nodes, "firewall clear", "", "Remove the firewall rules and allow all clients", Target::local_cluster, firewall_clear, {},
+
+        {section::nodes,
+         "listeners",
+         "LISTENERS",
+         "Set the enabled listeners with a rolling restart",
+         Target::local_cluster,
+         listeners_set,
+         {inter_broker_option, reach_option},
+         "LISTENERS is a comma-separated list of plaintext, tls, mtls, scram, iam and sasl_plaintext. "
+         "All others are disabled. tls,mtls accepts clients with or without a certificate. "
+         "--inter-broker and --reach revert to their defaults unless given.\n"
+         "  ripariumctl listeners tls,scram"},
+
+        {section::nodes,
+         "firewall set",
+         "[CIDR...]",
+         "Allow client connections only from these address ranges",
+         Target::local_cluster,
+         firewall_set,
+         {},
+         "CIDR is an address range with optional ports, e.g. 127.0.0.0/8:9092-9096 or ::1. "
+         "Without a CIDR, all clients are blocked. Existing connections stay open.\n"
+         "  ripariumctl firewall set 127.0.0.0/8:9096"},
+
+        {section::nodes,
+         "firewall clear",
+         "",
+         "Remove the firewall rules and allow all clients",
+         Target::local_cluster,
+         firewall_clear,
+         {},
          "  ripariumctl firewall clear"},
-        {section::nodes, "elect-leaders", "", "Run a preferred leader election (any Kafka cluster)", Target::any_cluster, elect_leaders,
-         {{"--unclean", "", "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"}, yes_option},
+
+        {section::nodes,
+         "elect-leaders",
+         "",
+         "Run a preferred leader election (any Kafka cluster)",
+         Target::any_cluster,
+         elect_leaders,
+         {{"--unclean", "",
+           "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"},
+          yes_option},
          "  ripariumctl elect-leaders"},
-        {section::nodes, "reassign", "TOPIC PARTITION ID,ID,ID", "Reassign a partition's replicas and wait for completion (any Kafka cluster)", Target::any_cluster, reassign_partition,
+
+        {section::nodes,
+         "reassign",
+         "TOPIC PARTITION ID,ID,ID",
+         "Reassign a partition's replicas and wait for completion (any Kafka cluster)",
+         Target::any_cluster,
+         reassign_partition,
          {reassignment_throttle_option},
-         "On an external cluster, a throttle is refused while another tool's is set. Interrupting the command there cancels a throttled reassignment, and removes its throttle.\n  ripariumctl reassign orders 0 2,3,1"},
+         "On an external cluster, a throttle is refused while another tool's is set. "
+         "Interrupting the command there cancels a throttled reassignment, and removes its throttle.\n"
+         "  ripariumctl reassign orders 0 2,3,1"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -368,17 +368,23 @@ int produce(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands produce_commands() {
     return {
-        {section::kafka, "produce", "TOPIC", "Produce records from standard input, one per line", Target::brokers, produce,
+        {section::kafka,
+         "produce",
+         "TOPIC",
+         "Produce records from standard input, one per line",
+         Target::brokers,
+         produce,
          {{"--key-separator", "TEXT", "Split each line into key and value at this text"},
           {"--key", "TEXT", "Use this key for all records"},
           {"--header", "NAME=VALUE", "Add a header to all records", true},
           {"--partition", "N", "Produce to this partition (default: chosen by key)"},
           {"--acks", "all|1|0", "Acknowledgements required for each write (default: all)"},
           {"--compression", "none|gzip|snappy|lz4|zstd", "Compression codec for batches (default: none)"},
-          {"--json", "", "Read one JSON object per line, in the format of `consume -o json`; an edited key or value is encoded with its schema"},
+          {"--json", "",
+           "Read one JSON object per line, in the format of `consume -o json`; "
+           "an edited key or value is encoded with its schema"},
           {"--value-subject", "NAME", "Encode each value, given as JSON, with this subject's schema"},
           {"--value-version", "N", "Use this version of the value's subject (default: latest)"},
           {"--value-message", "NAME", "Use this Protobuf message for values (default: the first)"},
@@ -394,6 +400,5 @@ Commands produce_commands() {
          "  ripariumctl consume orders -o json | ripariumctl produce copy --json"},
     };
 }
-// clang-format on
 
 } // namespace ctl

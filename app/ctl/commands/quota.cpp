@@ -91,21 +91,41 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
     return change;
 }
 
-// clang-format off
 Commands quota_commands() {
     const Option user{"--user", "NAME", "Apply to this user; an empty name means the default user quota"};
-    const Option client{"--client-id", "NAME", "Apply to this client ID; an empty name means the default client quota"};
+    const Option client{"--client-id", "NAME",
+                        "Apply to this client ID; an empty name means the default client quota"};
     const Option ip{"--ip", "ADDRESS", "Apply to this IP address; an empty one means the default IP quota"};
     return {
-        {section::kafka, "quota list", "", "List client quotas", Target::brokers, quota_list, {output_option},
+        {section::kafka,
+         "quota list",
+         "",
+         "List client quotas",
+         Target::brokers,
+         quota_list,
+         {output_option},
          "  ripariumctl quota ls"},
-        {section::kafka, "quota set", "LIMIT=VALUE...", "Set per-broker client quotas", Target::brokers, change_quota,
+
+        {section::kafka,
+         "quota set",
+         "LIMIT=VALUE...",
+         "Set per-broker client quotas",
+         Target::brokers,
+         change_quota,
          {user, client, ip},
-         "LIMIT is producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate or, with --ip, connection_creation_rate.\n  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
-        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, change_quota, {user, client, ip},
+         "LIMIT is producer_byte_rate, consumer_byte_rate, request_percentage, "
+         "controller_mutation_rate or, with --ip, connection_creation_rate.\n"
+         "  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
+
+        {section::kafka,
+         "quota unset",
+         "LIMIT...",
+         "Remove client quotas",
+         Target::brokers,
+         change_quota,
+         {user, client, ip},
          "  ripariumctl quota unset --client-id billing producer_byte_rate"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -380,22 +380,58 @@ int run(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands run_commands() {
     return {
-        {section::clusters, "run", "[-- COMMAND...]", "Run a command against a temporary cluster", Target::no_cluster, run,
-         with_feature_options({{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs (default: ha)"},
-          {"--file", "FILE", "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
-          {"--aws", "", "Start an AWS endpoint that enforces IAM, and open the IAM listener. A cluster file with an iam section implies it"},
-          {"--aws-identity", "NAME", "Give COMMAND the credentials of this user or role of the cluster file (default: root)"},
-          {"--topic", "NAME:PARTITIONS", "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true}},
-          &Feature::layout_options, {listeners_option, inter_broker_option, reach_option, broker_config_option, timings_option, threads_option,
-          tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
-          {"--log-level", log_levels, "Log level for standard error (default: error)"}}),
-         "COMMAND receives the broker addresses in KAFKA_BOOTSTRAP_SERVERS and the data folder in RIPARIUM_DATA_DIR. ripariumctl reads both variables. With --schema-registry, SCHEMA_REGISTRY_URL is set too; with --connect, KAFKA_CONNECT_URL; and with --sql, KSQL_URL. `run` exits with COMMAND's exit code, with 128 plus the signal number if COMMAND was killed, or with 127 if it was not found. The cluster is deleted afterwards. Any number of runs can proceed in parallel.\nWith --listeners, RIPARIUM_CLIENTS names a folder of client configurations, such as scram/client.properties or mtls/kcat.conf, for the user app and the certificate CN=app.\nWith --aws, the AWS variables point to the local account instead of yours. MSK_CLUSTER_ARN and KAFKA_BOOTSTRAP_SERVERS_IAM name the cluster. Its CA is in RIPARIUM_CA, and is trusted through SSL_CERT_FILE, NODE_EXTRA_CA_CERTS and JAVA_TOOL_OPTIONS.\nWithout COMMAND, `run` prints the addresses as one line of JSON and keeps the cluster until standard input closes. Use this to give each test a cluster that cannot outlive it.\n  ripariumctl run --topic orders:6 -- pytest\n  ripariumctl run -- sh -c 'ripariumctl az cut b && ./test-failover'"},
+        {section::clusters, "run", "[-- COMMAND...]", "Run a command against a temporary cluster",
+         Target::no_cluster, run,
+         with_feature_options(
+             {{"--preset", "single|dev|ha|ha6",
+               "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, "
+               "or 6 brokers in 3 AZs (default: ha)"},
+              {"--file", "FILE",
+               "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
+              {"--aws", "",
+               "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
+               "A cluster file with an iam section implies it"},
+              {"--aws-identity", "NAME",
+               "Give COMMAND the credentials of this user or role of the cluster file (default: root)"},
+              {"--topic", "NAME:PARTITIONS",
+               "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true}},
+             &Feature::layout_options,
+             {listeners_option,
+              inter_broker_option,
+              reach_option,
+              broker_config_option,
+              timings_option,
+              threads_option,
+              tiered_storage_option,
+              remote_store_option,
+              s3_endpoint_option,
+              s3_region_option,
+              s3_profile_option,
+              enforce_volume_size_option,
+              {"--log-level", log_levels, "Log level for standard error (default: error)"}}),
+         "COMMAND receives the broker addresses in KAFKA_BOOTSTRAP_SERVERS and the data folder in "
+         "RIPARIUM_DATA_DIR. "
+         "ripariumctl reads both variables. "
+         "With --schema-registry, SCHEMA_REGISTRY_URL is set too; with --connect, KAFKA_CONNECT_URL; "
+         "and with --sql, KSQL_URL. "
+         "`run` exits with COMMAND's exit code, with 128 plus the signal number if COMMAND was killed, "
+         "or with 127 if it was not found. "
+         "The cluster is deleted afterwards. Any number of runs can proceed in parallel.\n"
+         "With --listeners, RIPARIUM_CLIENTS names a folder of client configurations, such as "
+         "scram/client.properties or mtls/kcat.conf, for the user app and the certificate CN=app.\n"
+         "With --aws, the AWS variables point to the local account instead of yours. "
+         "MSK_CLUSTER_ARN and KAFKA_BOOTSTRAP_SERVERS_IAM name the cluster. "
+         "Its CA is in RIPARIUM_CA, and is trusted through SSL_CERT_FILE, "
+         "NODE_EXTRA_CA_CERTS and JAVA_TOOL_OPTIONS.\n"
+         "Without COMMAND, `run` prints the addresses as one line of JSON and keeps the cluster until "
+         "standard input closes. "
+         "Use this to give each test a cluster that cannot outlive it.\n"
+         "  ripariumctl run --topic orders:6 -- pytest\n"
+         "  ripariumctl run -- sh -c 'ripariumctl az cut b && ./test-failover'"},
     };
 }
-// clang-format on
 
 void export_cluster_variables(const base::JsonObject& info) {
     const auto text = [&](const char* key) { return base::text_at(info, key); };

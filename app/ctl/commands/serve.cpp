@@ -1,7 +1,6 @@
 // ripariumctl serve: runs a cluster in the foreground.
 
 #include "api/rows/remote_store.h"
-#include "platform/crash_handler.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/aws/cluster_account.h"
@@ -11,6 +10,7 @@
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "platform/crash_handler.h"
 #include "platform/shutdown.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/data_format.h"
@@ -233,25 +233,52 @@ int serve(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands serve_commands() {
-    const Option master_key_option{"--master-key", "FILE",
-                                   "Encrypt data at rest with the master key in this file (created if missing)"};
+    const Option master_key_option{
+        "--master-key", "FILE", "Encrypt data at rest with the master key in this file (created if missing)"};
     return {
         {section::clusters, "serve", "[FILE]", "Run a cluster in the foreground", Target::no_cluster, serve,
-         with_feature_options({{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
-          {"--data-dir", "DIR", "Persist the cluster's data, configs, brokers and addresses in DIR. Without FILE or --preset, restart the cluster stored there"},
-          {"--container", "", "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. With authentication, open plaintext only if it is named. With RIPARIUM_TOKEN, accept `attach` on port 9099"},
-          {"--aws", "", "Start an AWS endpoint that enforces IAM, and open the IAM listener. A cluster file with an iam section implies it"},
-          {"--metrics", "", "Open Prometheus ports 11001 and 11002 on every broker for this run; `metrics open` makes it permanent"},
-          {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"}},
-          &Feature::layout_options, {listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
-          tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
-          {"--log-level", log_levels, "Log level for standard error (default: info)"}}),
-         "FILE is a cluster file in JSON or YAML. Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
+         with_feature_options(
+             {{"--preset", "single|dev|ha|ha6",
+               "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs"},
+              {"--data-dir", "DIR",
+               "Persist the cluster's data, configs, brokers and addresses in DIR. "
+               "Without FILE or --preset, restart the cluster stored there"},
+              {"--container", "",
+               "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. "
+               "With authentication, open plaintext only if it is named. "
+               "With RIPARIUM_TOKEN, accept `attach` on port 9099"},
+              {"--aws", "",
+               "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
+               "A cluster file with an iam section implies it"},
+              {"--metrics", "",
+               "Open Prometheus ports 11001 and 11002 on every broker for this run; "
+               "`metrics open` makes it permanent"},
+              {"--new-addresses", "",
+               "Move the cluster to new addresses permanently; use it if another program has taken one"}},
+             &Feature::layout_options,
+             {listeners_option,
+              inter_broker_option,
+              reach_option,
+              master_key_option,
+              broker_config_option,
+              timings_option,
+              threads_option,
+              tiered_storage_option,
+              remote_store_option,
+              s3_endpoint_option,
+              s3_region_option,
+              s3_profile_option,
+              enforce_volume_size_option,
+              {"--log-level", log_levels, "Log level for standard error (default: info)"}}),
+         "FILE is a cluster file in JSON or YAML. "
+         "Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. "
+         "Without --data-dir, the data is stored next to that file, "
+         "and a preset uses a temporary folder that is deleted on exit. "
+         "One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n"
+         "  ripariumctl serve --preset ha --data-dir shop.data"},
     };
 }
-// clang-format on
 
 std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& call) {
     api::RemoteStoreConfig store{

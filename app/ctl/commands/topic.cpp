@@ -414,37 +414,89 @@ int topic_clean(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands topic_commands() {
     return {
-        {section::kafka, "topic list", "", "List topics and their health", Target::brokers, topic_list,
-         {{"--names", "", "Print only the names, one per line"}, {"--internal", "", "Include internal topics"}, output_option},
+        {section::kafka,
+         "topic list",
+         "",
+         "List topics and their health",
+         Target::brokers,
+         topic_list,
+         {{"--names", "", "Print only the names, one per line"},
+          {"--internal", "", "Include internal topics"},
+          output_option},
          "  ripariumctl topic ls -b localhost:9092 -o json"},
-        {section::kafka, "topic create", "NAME...", "Create topics", Target::brokers, topic_create,
+
+        {section::kafka,
+         "topic create",
+         "NAME...",
+         "Create topics",
+         Target::brokers,
+         topic_create,
          {{"--partitions", "N", "Number of partitions (default: the brokers' num.partitions)"},
-          {"--replication-factor", "N", "Replication factor (default: the brokers' default.replication.factor)"},
+          {"--replication-factor", "N",
+           "Replication factor (default: the brokers' default.replication.factor)"},
           {"--config", "KEY=VALUE", "Set a topic config, e.g. cleanup.policy=compact", true},
           {"--if-not-exists", "", "Do not fail if the topic already exists"}},
-         "NAME can include the partition count and replication factor, e.g. orders:6:3.\n  ripariumctl topic create orders -p 6 -r 3\n  ripariumctl topic create orders:6 payments --config retention.ms=3600000"},
-        {section::kafka, "topic describe", "TOPIC...", "Show a topic's partitions, offsets and configs", Target::brokers, topic_describe,
+         "NAME can include the partition count and replication factor, e.g. orders:6:3.\n"
+         "  ripariumctl topic create orders -p 6 -r 3\n"
+         "  ripariumctl topic create orders:6 payments --config retention.ms=3600000"},
+
+        {section::kafka,
+         "topic describe",
+         "TOPIC...",
+         "Show a topic's partitions, offsets and configs",
+         Target::brokers,
+         topic_describe,
          {output_option},
          "  ripariumctl topic describe orders"},
-        {section::kafka, "topic alter", "TOPIC", "Add partitions or change a topic's configs", Target::brokers, topic_alter,
+
+        {section::kafka,
+         "topic alter",
+         "TOPIC",
+         "Add partitions or change a topic's configs",
+         Target::brokers,
+         topic_alter,
          {{"--partitions", "N", "New number of partitions (can only increase)"},
           {"--config", "KEY=VALUE", "Set a topic config", true},
           {"--delete-config", "KEY", "Reset a topic config to its default", true}},
          "  ripariumctl topic alter orders -p 12 -c cleanup.policy=compact"},
-        {section::kafka, "topic delete", "TOPIC...", "Delete topics and all their records", Target::brokers, topic_delete,
+
+        {section::kafka,
+         "topic delete",
+         "TOPIC...",
+         "Delete topics and all their records",
+         Target::brokers,
+         topic_delete,
          {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},
          "  ripariumctl topic rm orders --if-exists -y"},
-        {section::kafka, "topic delete-records", "TOPIC", "Delete a partition's records before an offset", Target::brokers, topic_delete_records,
-         {{"--partition", "N", "The partition"}, {"--offset", "N", "The first offset to keep, or 'end' to keep no record"}, yes_option},
-         "The remaining records keep their offsets. In a tiered topic, this applies to both tiers.\n  ripariumctl topic delete-records orders -p 0 --offset 2000"},
-        {section::kafka, "topic clean", "[TOPIC...]", "Run retention and compaction now (local cluster)", Target::local_cluster, topic_clean, {output_option},
-         "Rolls the active segments, and removes what the topic's configs allow, whatever its dirty ratio. Waits for all running replicas, and prints what the leaders removed. The default is all topics except Kafka's internal ones.\n  ripariumctl topic clean orders"},
+
+        {section::kafka,
+         "topic delete-records",
+         "TOPIC",
+         "Delete a partition's records before an offset",
+         Target::brokers,
+         topic_delete_records,
+         {{"--partition", "N", "The partition"},
+          {"--offset", "N", "The first offset to keep, or 'end' to keep no record"},
+          yes_option},
+         "The remaining records keep their offsets. In a tiered topic, this applies to both tiers.\n"
+         "  ripariumctl topic delete-records orders -p 0 --offset 2000"},
+
+        {section::kafka,
+         "topic clean",
+         "[TOPIC...]",
+         "Run retention and compaction now (local cluster)",
+         Target::local_cluster,
+         topic_clean,
+         {output_option},
+         "Rolls the active segments, and removes what the topic's configs allow, "
+         "whatever its dirty ratio. "
+         "Waits for all running replicas, and prints what the leaders removed. "
+         "The default is all topics except Kafka's internal ones.\n"
+         "  ripariumctl topic clean orders"},
     };
 }
-// clang-format on
 
 base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
     api::CreateTopic topic;

@@ -130,20 +130,47 @@ int transaction_abort(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands transaction_commands() {
     return {
-        {section::kafka, "transaction list", "", "List transactional IDs and their state", Target::brokers, transaction_list,
+        {section::kafka,
+         "transaction list",
+         "",
+         "List transactional IDs and their state",
+         Target::brokers,
+         transaction_list,
          {{"--open", "", "List only open transactions"}, output_option},
          "  ripariumctl transaction ls --open"},
-        {section::kafka, "transaction abort", "TRANSACTIONAL-ID", "Abort the open transaction of a transactional ID", Target::brokers, transaction_abort, {yes_option},
-         "This fences the producer, which must then be restarted.\n  ripariumctl transaction abort checkout-1"},
-        {section::kafka, "transaction find-hanging", "", "Find hanging transactions", Target::brokers, transaction_find_hanging, {output_option},
-         "A hanging transaction is no longer tracked by its coordinator. It blocks read_committed consumers until you abort it.\n  ripariumctl transaction find-hanging"},
-        {section::kafka, "transaction abort-hanging", "TOPIC PARTITION", "Abort the hanging transactions in a partition", Target::brokers, transaction_abort_hanging, {yes_option},
+
+        {section::kafka,
+         "transaction abort",
+         "TRANSACTIONAL-ID",
+         "Abort the open transaction of a transactional ID",
+         Target::brokers,
+         transaction_abort,
+         {yes_option},
+         "This fences the producer, which must then be restarted.\n"
+         "  ripariumctl transaction abort checkout-1"},
+
+        {section::kafka,
+         "transaction find-hanging",
+         "",
+         "Find hanging transactions",
+         Target::brokers,
+         transaction_find_hanging,
+         {output_option},
+         "A hanging transaction is no longer tracked by its coordinator. "
+         "It blocks read_committed consumers until you abort it.\n"
+         "  ripariumctl transaction find-hanging"},
+
+        {section::kafka,
+         "transaction abort-hanging",
+         "TOPIC PARTITION",
+         "Abort the hanging transactions in a partition",
+         Target::brokers,
+         transaction_abort_hanging,
+         {yes_option},
          "  ripariumctl transaction abort-hanging orders 0"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -112,21 +112,50 @@ int user_remove(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands user_commands() {
-    const Option given{"--password-stdin", "", "Read the password from standard input (default: generate one and print it once)"};
+    const Option given{"--password-stdin", "",
+                       "Read the password from standard input (default: generate one and print it once)"};
     return {
-        {section::kafka, "user list", "", "List SCRAM users", Target::brokers, user_list, {output_option},
+        {section::kafka,
+         "user list",
+         "",
+         "List SCRAM users",
+         Target::brokers,
+         user_list,
+         {output_option},
          "  ripariumctl user ls"},
-        {section::kafka, "user add", "NAME", "Create a SCRAM user", Target::brokers, user_add,
-         {given, {"--mechanism", "SCRAM-SHA-256|SCRAM-SHA-512", "Create credentials only for this mechanism (default: both)"}},
+
+        {section::kafka,
+         "user add",
+         "NAME",
+         "Create a SCRAM user",
+         Target::brokers,
+         user_add,
+         {given,
+          {"--mechanism", "SCRAM-SHA-256|SCRAM-SHA-512",
+           "Create credentials only for this mechanism (default: both)"}},
          "  ripariumctl user add billing > billing.password"},
-        {section::kafka, "user password", "NAME", "Change a SCRAM user's password", Target::brokers, user_password, {given},
-         "Existing connections stay open until they re-authenticate.\n  ripariumctl user password billing --password-stdin < billing.password"},
-        {section::kafka, "user remove", "NAME...", "Delete SCRAM users", Target::brokers, user_remove, {yes_option},
-         "Existing connections stay open until they re-authenticate.\n  ripariumctl user rm billing"},
+
+        {section::kafka,
+         "user password",
+         "NAME",
+         "Change a SCRAM user's password",
+         Target::brokers,
+         user_password,
+         {given},
+         "Existing connections stay open until they re-authenticate.\n"
+         "  ripariumctl user password billing --password-stdin < billing.password"},
+
+        {section::kafka,
+         "user remove",
+         "NAME...",
+         "Delete SCRAM users",
+         Target::brokers,
+         user_remove,
+         {yes_option},
+         "Existing connections stay open until they re-authenticate.\n"
+         "  ripariumctl user rm billing"},
     };
 }
-// clang-format on
 
 } // namespace ctl

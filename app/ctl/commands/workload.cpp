@@ -262,21 +262,31 @@ int workload(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands workload_commands() {
     return {
-        {section::kafka, "workload", "TOPIC", "Generate load with a producer and a consumer group", Target::brokers, workload,
+        {section::kafka,
+         "workload",
+         "TOPIC",
+         "Generate load with a producer and a consumer group",
+         Target::brokers,
+         workload,
          {{"--rate", "N", "Records per second, or 0 for unlimited (default: 100)"},
           {"--size", "N", "Record size in bytes (default: the size of a sample order)"},
-          {"--value-subject", "NAME", "Produce random records of this subject's latest schema instead of sample orders"},
+          {"--value-subject", "NAME",
+           "Produce random records of this subject's latest schema instead of sample orders"},
           {"--keys", "N", "Number of distinct keys, or 0 for no keys (default: 1000)"},
           {"--transactional", "", "Produce in transactions"},
           {"--consumers", "N", "Number of consumers in the group (default: 1)"},
           {"--group", "GROUP", "Consumer group ID (default: riparium-readers)"},
-          {"--duration", "TIME", "Stop after this long, e.g. 30s (default: run until Ctrl+C)"}, line_output_option},
-         "Reports every second how many records were written, read, failed, read twice, or lost after being acknowledged. A record that is not acknowledged within 5 seconds of the end counts as failed. Exits with 1 if a record failed or is missing, or if none was written. It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n  ripariumctl workload orders --rate 1000 --duration 1min"},
+          {"--duration", "TIME", "Stop after this long, e.g. 30s (default: run until Ctrl+C)"},
+          line_output_option},
+         "Reports every second how many records were written, read, failed, read twice, "
+         "or lost after being acknowledged. "
+         "A record that is not acknowledged within 5 seconds of the end counts as failed. "
+         "Exits with 1 if a record failed or is missing, or if none was written. "
+         "It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n"
+         "  ripariumctl workload orders --rate 1000 --duration 1min"},
     };
 }
-// clang-format on
 
 } // namespace ctl

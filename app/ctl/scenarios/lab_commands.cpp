@@ -412,19 +412,41 @@ int lab_list(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands lab_commands() {
-    const Option language{"--language", "CODE", "Show the lab's text in this language, e.g. vi (default: that of $LANG, or en)"};
+    const Option language{"--language", "CODE",
+                          "Show the lab's text in this language, e.g. vi (default: that of $LANG, or en)"};
     const Option approve{"--yes", "", "Run the commands of a lab file without a stored approval"};
     return {
-        {section::scenarios, "lab list", "[LAB...]", "List the labs and your progress", Target::no_cluster, lab_list, {language, output_option}, "  ripariumctl lab ls"},
-        {section::scenarios, "lab run", "LAB", "Start or resume a lab", Target::no_cluster, lab_run,
+        {section::scenarios,
+         "lab list",
+         "[LAB...]",
+         "List the labs and your progress",
+         Target::no_cluster,
+         lab_list,
+         {language, output_option},
+         "  ripariumctl lab ls"},
+
+        {section::scenarios,
+         "lab run",
+         "LAB",
+         "Start or resume a lab",
+         Target::no_cluster,
+         lab_run,
          {{"--restart", "", "Start from the first step"}, language, approve, line_output_option},
-         "LAB is a built-in name or a file. The lab starts its own cluster, and deletes it when you leave. A task is checked by the cluster's state, so you can use any tool.\n  ripariumctl lab run keys"},
-        {section::scenarios, "lab verify", "LAB", "Test that each check fails before its solution and passes after it", Target::no_cluster, lab_run, {approve},
+         "LAB is a built-in name or a file. "
+         "The lab starts its own cluster, and deletes it when you leave. "
+         "A task is checked by the cluster's state, so you can use any tool.\n"
+         "  ripariumctl lab run keys"},
+
+        {section::scenarios,
+         "lab verify",
+         "LAB",
+         "Test that each check fails before its solution and passes after it",
+         Target::no_cluster,
+         lab_run,
+         {approve},
          "  ripariumctl lab verify my-lab.yaml"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -287,38 +287,72 @@ int scenario_show(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands scenario_commands() {
     std::vector<Option> options{
         {"--input-topic", "TOPIC", "Produce the load to this topic, which the application reads"},
         {"--output-topic", "TOPIC", "Look for each input in this topic, which the application writes"},
-        {"--id-field", "FIELD", "Identify a record in both topics by this JSON path, or by its key with `key` (default: $.order_id)"},
+        {"--id-field", "FIELD",
+         "Identify a record in both topics by this JSON path, or by its key with `key` (default: "
+         "$.order_id)"},
         {"--where", "EXPRESSION", "Expect an output only for the inputs that match this filter"},
         {"--delivery", "none|at-least-once|exactly-once", "Check this guarantee instead of the scenario's"},
         {"--check", "TEXT", "Also require that this shell command succeeds at the end", true},
         {"--rate", "N", "Produce N input records per second (default: 100)"},
-        {"--value-subject", "NAME", "Produce random records of this subject's schema instead of sample orders"},
+        {"--value-subject", "NAME",
+         "Produce random records of this subject's schema instead of sample orders"},
         {"--no-load", "", "Start no load generators, because you produce the input yourself"},
         {"--start-timeout", "TIME", "Wait this long for the application's first record (default: 1min)"},
-        {"--recovery-timeout", "TIME", "Wait this long for the application to work again, and for its lag to reach zero (default: 2min)"},
-        {"--report", "DIR", "Write report.html, junit.xml and application.log here (default: scenario-report)"},
+        {"--recovery-timeout", "TIME",
+         "Wait this long for the application to work again, and for its lag to reach zero (default: "
+         "2min)"},
+        {"--report", "DIR",
+         "Write report.html, junit.xml and application.log here (default: scenario-report)"},
         {"--data-dir", "DIR", "Use this running local cluster instead of a temporary one"},
-        {"--yes", "", "Run the commands of a scenario file without a stored approval"}, line_output_option};
+        {"--yes", "", "Run the commands of a scenario file without a stored approval"},
+        line_output_option};
     for (const Commands run = run_commands(); Option option : run[0].options) {
         if (option.name == "--timings") option.summary = "Use short timeouts, or Apache Kafka's (default)";
         options.push_back(option);
     }
     return {
-        {section::scenarios, "scenario list", "", "List the built-in scenarios", Target::no_cluster, scenario_list, {output_option}, "  ripariumctl scenario ls"},
-        {section::scenarios, "scenario show", "SCENARIO", "Print a scenario's file", Target::no_cluster, scenario_show, {output_option},
+        {section::scenarios,
+         "scenario list",
+         "",
+         "List the built-in scenarios",
+         Target::no_cluster,
+         scenario_list,
+         {output_option},
+         "  ripariumctl scenario ls"},
+
+        {section::scenarios,
+         "scenario show",
+         "SCENARIO",
+         "Print a scenario's file",
+         Target::no_cluster,
+         scenario_show,
+         {output_option},
          "  ripariumctl scenario show az-outage > outage.yaml"},
-        {section::scenarios, "scenario run", "SCENARIO [-- COMMAND...]", "Inject faults, and check whether an application survives them", Target::no_cluster, scenario_run, options,
-         "SCENARIO is a built-in name or a file. COMMAND starts your application, with the same variables as in `run`. The exit code is 0 if all checks pass, and 1 if one fails. "
-         "It is 2 if the run is invalid, for example because the application never connected or a fault had no effect. After a failure, the cluster's folder is kept.\n"
+
+        {section::scenarios, "scenario run", "SCENARIO [-- COMMAND...]",
+         "Inject faults, and check whether an application survives them", Target::no_cluster, scenario_run,
+         options,
+         "SCENARIO is a built-in name or a file. "
+         "COMMAND starts your application, with the same variables as in `run`. "
+         "The exit code is 0 if all checks pass, and 1 if one fails. "
+         "It is 2 if the run is invalid, "
+         "for example because the application never connected or a fault had no effect. "
+         "After a failure, the cluster's folder is kept.\n"
          "  ripariumctl scenario run az-outage --input-topic orders --output-topic invoices -- ./billing"},
-        {section::scenarios, "lab show", "LAB", "Print a lab's file, with its solutions", Target::no_cluster, scenario_show, {output_option}, "  ripariumctl lab show keys > my-lab.yaml"},
+
+        {section::scenarios,
+         "lab show",
+         "LAB",
+         "Print a lab's file, with its solutions",
+         Target::no_cluster,
+         scenario_show,
+         {output_option},
+         "  ripariumctl lab show keys > my-lab.yaml"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -66,25 +66,44 @@ int components_change(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands components_commands() {
     return {
-        {section::other, "components list", "", "List the programs that Riparium can install and run for you", Target::no_cluster, components_list,
+        {section::other,
+         "components list",
+         "",
+         "List the programs that Riparium can install and run for you",
+         Target::no_cluster,
+         components_list,
          {output_option},
-         "Components are stored in $XDG_CACHE_HOME/riparium/components. Nothing is downloaded until you install one.\n"
+         "Components are stored in $XDG_CACHE_HOME/riparium/components. "
+         "Nothing is downloaded until you install one.\n"
          "  ripariumctl components list"},
-        {section::other, "components install", "COMPONENT", "Download and install a component", Target::no_cluster, components_change,
+
+        {section::other,
+         "components install",
+         "COMPONENT",
+         "Download and install a component",
+         Target::no_cluster,
+         components_change,
          {output_option},
-         "Prints the size and the licence, then downloads pinned versions and verifies their checksums. aws-emulator needs Python 3.10 or later with pip, "
-         "and uses pip's proxy and mirror settings. connect and sql need Java 17 or later and Maven, and use those in ~/.m2/settings.xml. "
+         "Prints the size and the licence, then downloads pinned versions and verifies their checksums. "
+         "aws-emulator needs Python 3.10 or later with pip, and uses pip's proxy and mirror settings. "
+         "connect and sql need Java 17 or later and Maven, and use those in ~/.m2/settings.xml. "
          "It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
          "  ripariumctl components install aws-emulator"},
-        {section::other, "components remove", "COMPONENT", "Delete a component and its downloads", Target::no_cluster, components_change,
+
+        {section::other,
+         "components remove",
+         "COMPONENT",
+         "Delete a component and its downloads",
+         Target::no_cluster,
+         components_change,
          {output_option},
-         "Fails while the component is running. Its data, such as S3 objects, stays in the AWS account's folder. Removing connect also deletes its plugins.\n"
+         "Fails while the component is running. "
+         "Its data, such as S3 objects, stays in the AWS account's folder. "
+         "Removing connect also deletes its plugins.\n"
          "  ripariumctl components remove aws-emulator"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -114,17 +114,26 @@ int show_cost(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands cost_commands() {
     return {
-        {section::monitoring, "cost", "", "Compare the monthly cost of the measured traffic on MSK and Kinesis", Target::local_cluster, show_cost,
+        {section::monitoring,
+         "cost",
+         "",
+         "Compare the monthly cost of the measured traffic on MSK and Kinesis",
+         Target::local_cluster,
+         show_cost,
          {{"--last", "TIME", "Average the traffic over this time, from 10s to 24d (default: 1h)"},
-          {"--broker-type", "TYPE", "Assume this instance type (default: the cluster's type in its AWS account, or kafka.m5.large)"},
+          {"--broker-type", "TYPE",
+           "Assume this instance type (default: the cluster's type in its AWS account, or kafka.m5.large)"},
           {"--follower-fetching", "", "Assume that consumers read in their own AZ"},
-          {"--details", "", "List the items of each total"}, output_option},
-         "Shows provisioned, Express and Serverless clusters and Kinesis Data Streams side by side, in US dollars, and the saving of tiered topics. Rates that you edit on the window's Cost page apply here too.\n  ripariumctl cost\n  ripariumctl cost --broker-type kafka.m7g.xlarge --details"},
+          {"--details", "", "List the items of each total"},
+          output_option},
+         "Shows provisioned, Express and Serverless clusters and Kinesis Data Streams side by side, "
+         "in US dollars, and the saving of tiered topics. "
+         "Rates that you edit on the window's Cost page apply here too.\n"
+         "  ripariumctl cost\n"
+         "  ripariumctl cost --broker-type kafka.m7g.xlarge --details"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -73,13 +73,23 @@ int attach(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands attach_commands() {
     return {
-        {section::clusters, "attach", "HOST:PORT [-- COMMAND...]", "Attach to a cluster in a container or on another machine", Target::no_cluster, attach, {},
-         "The container must have a token in RIPARIUM_TOKEN, and publish its port 9099. Set the same variable here, or name a file in RIPARIUM_TOKEN_FILE. Whoever has the token owns the cluster, and can run code in the container.\nUntil Ctrl+C, the cluster is listed and selected like a local one. With COMMAND, it stays attached while that runs, and is selected through RIPARIUM_DATA_DIR.\n  ripariumctl attach localhost:9099 -- ripariumctl az cut b\n  ripariumctl attach localhost:9099 -- riparium"},
+        {section::clusters,
+         "attach",
+         "HOST:PORT [-- COMMAND...]",
+         "Attach to a cluster in a container or on another machine",
+         Target::no_cluster,
+         attach,
+         {},
+         "The container must have a token in RIPARIUM_TOKEN, and publish its port 9099. "
+         "Set the same variable here, or name a file in RIPARIUM_TOKEN_FILE. "
+         "Whoever has the token owns the cluster, and can run code in the container.\n"
+         "Until Ctrl+C, the cluster is listed and selected like a local one. "
+         "With COMMAND, it stays attached while that runs, and is selected through RIPARIUM_DATA_DIR.\n"
+         "  ripariumctl attach localhost:9099 -- ripariumctl az cut b\n"
+         "  ripariumctl attach localhost:9099 -- riparium"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -44,19 +44,27 @@ int write_bad_record(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands bad_record_commands() {
     using enum api::BadRecordKind;
-    const std::vector<Option> options{{"--partition", "N", "The partition (default: that of the newest record)"}, output_option};
+    const std::vector<Option> options{
+        {"--partition", "N", "The partition (default: that of the newest record)"}, output_option};
     return {
-        {section::nodes, "bad-record duplicate", "TOPIC", "Write a topic's newest record again", Target::local_cluster, write_bad_record<duplicate>, options,
-         "The copy has the same partition, key, value and headers.\n  ripariumctl bad-record duplicate orders"},
-        {section::nodes, "bad-record corrupt", "TOPIC", "Write a value that is not JSON, Avro or Protobuf", Target::local_cluster, write_bad_record<corrupt>, options,
-         "The record has the key of the newest record.\n  ripariumctl bad-record corrupt orders -p 0"},
-        {section::nodes, "bad-record unknown-schema", "TOPIC", "Write a value with an unknown schema ID", Target::local_cluster, write_bad_record<unknown_schema>, options,
-         "The record has the key of the newest record, and schema ID 2147483647 in Confluent's wire format.\n  ripariumctl bad-record unknown-schema orders"},
+        {section::nodes, "bad-record duplicate", "TOPIC", "Write a topic's newest record again",
+         Target::local_cluster, write_bad_record<duplicate>, options,
+         "The copy has the same partition, key, value and headers.\n"
+         "  ripariumctl bad-record duplicate orders"},
+
+        {section::nodes, "bad-record corrupt", "TOPIC", "Write a value that is not JSON, Avro or Protobuf",
+         Target::local_cluster, write_bad_record<corrupt>, options,
+         "The record has the key of the newest record.\n"
+         "  ripariumctl bad-record corrupt orders -p 0"},
+
+        {section::nodes, "bad-record unknown-schema", "TOPIC", "Write a value with an unknown schema ID",
+         Target::local_cluster, write_bad_record<unknown_schema>, options,
+         "The record has the key of the newest record, "
+         "and schema ID 2147483647 in Confluent's wire format.\n"
+         "  ripariumctl bad-record unknown-schema orders"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -102,35 +102,87 @@ int heal_all(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands fault_commands() {
     return {
-        {section::nodes, "az cut|heal", "AZ", "Isolate an AZ from other AZs and clients, or reconnect it", Target::local_cluster, az_action, {},
+        {section::nodes,
+         "az cut|heal",
+         "AZ",
+         "Isolate an AZ from other AZs and clients, or reconnect it",
+         Target::local_cluster,
+         az_action,
+         {},
          "  ripariumctl az cut b"},
-        {section::nodes, "link set", "AZ1 AZ2", "Degrade or cut the link between two AZs", Target::local_cluster, link_set,
+
+        {section::nodes,
+         "link set",
+         "AZ1 AZ2",
+         "Degrade or cut the link between two AZs",
+         Target::local_cluster,
+         link_set,
          {{"--latency", "TIME", "Add latency, e.g. 20ms"},
           {"--loss", "SHARE", "Add packet loss, e.g. 1%"},
           {"--bandwidth", "RATE", "Limit the bandwidth, e.g. 10MB/s"},
           {"--cut", "", "Drop all traffic"},
           {"--one-way", "", "Apply only from AZ1 to AZ2"}},
          "  ripariumctl link set a b --latency 20ms --loss 1%"},
-        {section::nodes, "link heal", "[AZ1 AZ2]", "Restore one link, or all links", Target::local_cluster, link_heal,
+
+        {section::nodes,
+         "link heal",
+         "[AZ1 AZ2]",
+         "Restore one link, or all links",
+         Target::local_cluster,
+         link_heal,
          {{"--one-way", "", "Apply only from AZ1 to AZ2"}},
          "  ripariumctl link heal a b"},
-        {section::nodes, "disk slow|full|ok", "ID", "Make a broker's disk slow, full or healthy", Target::local_cluster, disk_set,
+
+        {section::nodes,
+         "disk slow|full|ok",
+         "ID",
+         "Make a broker's disk slow, full or healthy",
+         Target::local_cluster,
+         disk_set,
          {{"--delay", "TIME", "Delay of each write to a slow disk, e.g. 100ms"}},
          "  ripariumctl disk slow 1 --delay 200ms"},
-        {section::nodes, "remote-store slow|unavailable|ok", "", "Make the remote store slow, unavailable or healthy", Target::local_cluster, remote_store_set,
+
+        {section::nodes,
+         "remote-store slow|unavailable|ok",
+         "",
+         "Make the remote store slow, unavailable or healthy",
+         Target::local_cluster,
+         remote_store_set,
          {{"--delay", "TIME", "Delay of each operation of a slow store (default: 1s)"}},
-         "The cluster must have tiered storage.\n  ripariumctl remote-store slow --delay 500ms"},
-        {section::nodes, "power-loss", "[AZ]", "Simulate a power loss in one AZ, or in all", Target::local_cluster, power_loss, {yes_option},
-         "The nodes die and lose unsynced data, which is the last 100 ms of records. Acknowledged records are lost too if all their replicas lose power.\n  ripariumctl power-loss b"},
-        {section::nodes, "losses dismiss", "", "Clear the record loss warnings from status", Target::local_cluster, losses_dismiss, {},
+         "The cluster must have tiered storage.\n"
+         "  ripariumctl remote-store slow --delay 500ms"},
+
+        {section::nodes,
+         "power-loss",
+         "[AZ]",
+         "Simulate a power loss in one AZ, or in all",
+         Target::local_cluster,
+         power_loss,
+         {yes_option},
+         "The nodes die and lose unsynced data, which is the last 100 ms of records. "
+         "Acknowledged records are lost too if all their replicas lose power.\n"
+         "  ripariumctl power-loss b"},
+
+        {section::nodes,
+         "losses dismiss",
+         "",
+         "Clear the record loss warnings from status",
+         Target::local_cluster,
+         losses_dismiss,
+         {},
          "  ripariumctl losses dismiss"},
-        {section::nodes, "heal", "", "Clear all injected faults", Target::local_cluster, heal_all, {},
+
+        {section::nodes,
+         "heal",
+         "",
+         "Clear all injected faults",
+         Target::local_cluster,
+         heal_all,
+         {},
          "  ripariumctl heal"},
     };
 }
-// clang-format on
 
 } // namespace ctl

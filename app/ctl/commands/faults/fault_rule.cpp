@@ -82,22 +82,47 @@ int rule_remove(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands fault_rule_commands() {
     return {
-        {section::nodes, "fault-rule add", "", "Create a fault rule that fails or delays requests", Target::local_cluster, rule_add,
-         {{"--api", "NAME", "Match this API, e.g. Produce"}, {"--topic", "TOPIC", "Match only requests for this topic"}, {"--client-id", "NAME", "Match only this client ID"}, broker_filter_option,
-          {"--error", "NAME", "Respond with this Kafka error instead of handling the request"}, {"--close", "", "Close the connection instead of handling the request"},
+        {section::nodes,
+         "fault-rule add",
+         "",
+         "Create a fault rule that fails or delays requests",
+         Target::local_cluster,
+         rule_add,
+         {{"--api", "NAME", "Match this API, e.g. Produce"},
+          {"--topic", "TOPIC", "Match only requests for this topic"},
+          {"--client-id", "NAME", "Match only this client ID"},
+          broker_filter_option,
+          {"--error", "NAME", "Respond with this Kafka error instead of handling the request"},
+          {"--close", "", "Close the connection instead of handling the request"},
           {"--drop-response", "", "Handle the request, then close the connection instead of responding"},
-          {"--delay", "TIME", "Delay the request first, e.g. 200ms"}, {"--once", "", "Trigger only on the next request"}, {"--nth", "N", "Trigger only on the Nth request"},
-          {"--every", "N", "Trigger on every Nth request (default: all)"}, {"--percent", "N", "Trigger randomly on N percent of requests"}},
-         "Prints the rule's ID. Like any fault, the rule is cleared by `heal` or when the cluster stops.\n  ripariumctl fault-rule add --api Produce --topic orders --error NOT_ENOUGH_REPLICAS --every 10"},
-        {section::nodes, "fault-rule list", "", "List fault rules and how often each has triggered", Target::local_cluster, rule_list, {output_option},
+          {"--delay", "TIME", "Delay the request first, e.g. 200ms"},
+          {"--once", "", "Trigger only on the next request"},
+          {"--nth", "N", "Trigger only on the Nth request"},
+          {"--every", "N", "Trigger on every Nth request (default: all)"},
+          {"--percent", "N", "Trigger randomly on N percent of requests"}},
+         "Prints the rule's ID. Like any fault, the rule is cleared by `heal` or when the cluster stops.\n"
+         "  ripariumctl fault-rule add --api Produce --topic orders --error NOT_ENOUGH_REPLICAS --every 10"},
+
+        {section::nodes,
+         "fault-rule list",
+         "",
+         "List fault rules and how often each has triggered",
+         Target::local_cluster,
+         rule_list,
+         {output_option},
          "  ripariumctl fault-rule ls"},
-        {section::nodes, "fault-rule remove", "RULE-ID", "Delete a fault rule", Target::local_cluster, rule_remove, {},
+
+        {section::nodes,
+         "fault-rule remove",
+         "RULE-ID",
+         "Delete a fault rule",
+         Target::local_cluster,
+         rule_remove,
+         {},
          "  ripariumctl fault-rule rm 1"},
     };
 }
-// clang-format on
 
 } // namespace ctl

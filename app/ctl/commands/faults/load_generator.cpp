@@ -158,27 +158,47 @@ int control_generator(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands load_generator_commands() {
-    constexpr Option name{"--name", "NAME", "Name and client ID; a number is appended if it is taken or --count is above 1"};
+    constexpr Option name{"--name", "NAME",
+                          "Name and client ID; a number is appended if it is taken or --count is above 1"};
     constexpr Option count{"--count", "N", "Number of load generators (default: 1)"};
 
     return {
-        {section::nodes, "load-generator produce", "TOPIC", "Start a producer in the cluster's process", Target::local_cluster, generator_produce,
-         {name, count, {"--rate", "N", "Records per second, or 0 for unlimited (default: 100)"},
+        {section::nodes,
+         "load-generator produce",
+         "TOPIC",
+         "Start a producer in the cluster's process",
+         Target::local_cluster,
+         generator_produce,
+         {name,
+          count,
+          {"--rate", "N", "Records per second, or 0 for unlimited (default: 100)"},
           {"--size", "N", "Record size in bytes (default: the size of a sample order)"},
           {"--keys", "N", "Number of distinct keys, or 0 for no keys (default: 1000)"},
-          {"--acks", "all|1|0", "Required acknowledgements (default: all)"}, generator_delivery, generator_compression,
+          {"--acks", "all|1|0", "Required acknowledgements (default: all)"},
+          generator_delivery,
+          generator_compression,
           {"--timeout", "TIME", "delivery.timeout.ms (default: 2min)"},
-          {"--value-subject", "NAME", "Produce random records of this subject's latest schema instead of sample orders"}},
-         "It runs until you stop it or the cluster. The default name is producer.\n  ripariumctl load-generator produce orders --rate 500 --acks 1"},
-        {section::nodes, "load-generator consume", "TOPIC...", "Start a consumer in the cluster's process", Target::local_cluster, generator_consume,
-         {name, count, {"--group", "GROUP", "Consumer group ID (default: riparium-readers)"},
+          {"--value-subject", "NAME",
+           "Produce random records of this subject's latest schema instead of sample orders"}},
+         "It runs until you stop it or the cluster. The default name is producer.\n"
+         "  ripariumctl load-generator produce orders --rate 500 --acks 1"},
+
+        {section::nodes,
+         "load-generator consume",
+         "TOPIC...",
+         "Start a consumer in the cluster's process",
+         Target::local_cluster,
+         generator_consume,
+         {name,
+          count,
+          {"--group", "GROUP", "Consumer group ID (default: riparium-readers)"},
           {"--assignor", "range|roundrobin|cooperative-sticky", "Partition assignor (default: range)"},
           {"--delay", "TIME", "Processing time per record (default: 0)"},
           {"--session-timeout", "TIME", "session.timeout.ms (default: 45s)"},
           {"--offset-reset", "earliest|latest", "auto.offset.reset (default: earliest)"}},
-         "It runs until you stop it or the cluster. The default name is consumer.\n  ripariumctl load-generator consume orders --group billing --count 3"},
+         "It runs until you stop it or the cluster. The default name is consumer.\n"
+         "  ripariumctl load-generator consume orders --group billing --count 3"},
     };
 }
 
@@ -186,22 +206,70 @@ Commands load_generator_control_commands() {
     using enum api::LoadGeneratorAction;
 
     return {
-        {section::nodes, "load-generator list", "", "List load generators and their counters", Target::local_cluster, generator_list, {output_option},
+        {section::nodes,
+         "load-generator list",
+         "",
+         "List load generators and their counters",
+         Target::local_cluster,
+         generator_list,
+         {output_option},
          "  ripariumctl load-generator ls -o json"},
-        {section::nodes, "load-generator pause", "NAME", "Pause a load generator, which stays connected", Target::local_cluster, control_generator<pause>, {},
+
+        {section::nodes,
+         "load-generator pause",
+         "NAME",
+         "Pause a load generator, which stays connected",
+         Target::local_cluster,
+         control_generator<pause>,
+         {},
          "  ripariumctl load-generator pause consumer"},
-        {section::nodes, "load-generator resume", "NAME", "Resume a paused load generator", Target::local_cluster, control_generator<resume>, {},
+
+        {section::nodes,
+         "load-generator resume",
+         "NAME",
+         "Resume a paused load generator",
+         Target::local_cluster,
+         control_generator<resume>,
+         {},
          "  ripariumctl load-generator resume consumer"},
-        {section::nodes, "load-generator stop", "NAME", "Stop a load generator cleanly", Target::local_cluster, control_generator<stop>, {},
-         "Waits until it has flushed its records, or has committed and left its group.\n  ripariumctl load-generator stop producer"},
-        {section::nodes, "load-generator kill", "NAME", "End a load generator without a flush or commit", Target::local_cluster, control_generator<kill>, {},
+
+        {section::nodes,
+         "load-generator stop",
+         "NAME",
+         "Stop a load generator cleanly",
+         Target::local_cluster,
+         control_generator<stop>,
+         {},
+         "Waits until it has flushed its records, or has committed and left its group.\n"
+         "  ripariumctl load-generator stop producer"},
+
+        {section::nodes,
+         "load-generator kill",
+         "NAME",
+         "End a load generator without a flush or commit",
+         Target::local_cluster,
+         control_generator<kill>,
+         {},
          "  ripariumctl load-generator kill consumer"},
-        {section::nodes, "load-generator start", "NAME", "Start an ended load generator again", Target::local_cluster, control_generator<start>, {},
+
+        {section::nodes,
+         "load-generator start",
+         "NAME",
+         "Start an ended load generator again",
+         Target::local_cluster,
+         control_generator<start>,
+         {},
          "  ripariumctl load-generator start consumer"},
-        {section::nodes, "load-generator remove", "NAME", "Remove an ended load generator", Target::local_cluster, control_generator<forget>, {},
+
+        {section::nodes,
+         "load-generator remove",
+         "NAME",
+         "Remove an ended load generator",
+         Target::local_cluster,
+         control_generator<forget>,
+         {},
          "  ripariumctl load-generator rm consumer"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -97,16 +97,21 @@ int show_segments(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands segments_commands() {
     return {
-        {section::monitoring, "segments", "TOPIC", "List a partition's local and remote log segments", Target::local_cluster, show_segments,
+        {section::monitoring,
+         "segments",
+         "TOPIC",
+         "List a partition's local and remote log segments",
+         Target::local_cluster,
+         show_segments,
          {{"--partition", "N", "The partition (default: 0)"},
           {"--broker", "ID", "Inspect this broker's replica (default: the leader's)"},
-          {"--segment", "N", "List the batches of the segment with this base offset"}, output_option},
-         "  ripariumctl segments orders -p 2\n  ripariumctl segments orders --segment 0"},
+          {"--segment", "N", "List the batches of the segment with this base offset"},
+          output_option},
+         "  ripariumctl segments orders -p 2\n"
+         "  ripariumctl segments orders --segment 0"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -106,18 +106,43 @@ int tiered_storage_status(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands tiered_storage_commands() {
     return {
-        {section::nodes, "tiered-storage enable", "", "Enable tiered storage with a rolling restart", Target::local_cluster, tiered_storage_enable,
+        {section::nodes,
+         "tiered-storage enable",
+         "",
+         "Enable tiered storage with a rolling restart",
+         Target::local_cluster,
+         tiered_storage_enable,
          {remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, yes_option},
-         "The store is tested first. As on Amazon MSK, this cannot be undone. For a stopped cluster, pass --tiered-storage to `serve`.\n  ripariumctl tiered-storage enable\n  ripariumctl tiered-storage enable --remote-store s3://segments --s3-profile dev"},
-        {section::nodes, "tiered-storage status", "[TOPIC]", "Show the local and remote part of tiered partitions", Target::local_cluster, tiered_storage_status, {output_option},
-         "FIRST, FIRST LOCAL and END are offsets. LOCAL is the size on the leader. COPY LAG is the size of the closed segments that are not copied yet.\n  ripariumctl tiered-storage status orders"},
-        {section::nodes, "tiered-storage take-over", "", "Make a restored backup the owner of its remote store", Target::local_cluster, tiered_storage_take_over, {yes_option},
-         "The cluster must be stopped. Use this only if the newer data folder is lost, or the backup has its own copy of the store: the backup can delete segments that the newer folder needs.\n  ripariumctl tiered-storage take-over -d shop.data"},
+         "The store is tested first. As on Amazon MSK, this cannot be undone. "
+         "For a stopped cluster, pass --tiered-storage to `serve`.\n"
+         "  ripariumctl tiered-storage enable\n"
+         "  ripariumctl tiered-storage enable --remote-store s3://segments --s3-profile dev"},
+
+        {section::nodes,
+         "tiered-storage status",
+         "[TOPIC]",
+         "Show the local and remote part of tiered partitions",
+         Target::local_cluster,
+         tiered_storage_status,
+         {output_option},
+         "FIRST, FIRST LOCAL and END are offsets. LOCAL is the size on the leader. "
+         "COPY LAG is the size of the closed segments that are not copied yet.\n"
+         "  ripariumctl tiered-storage status orders"},
+
+        {section::nodes,
+         "tiered-storage take-over",
+         "",
+         "Make a restored backup the owner of its remote store",
+         Target::local_cluster,
+         tiered_storage_take_over,
+         {yes_option},
+         "The cluster must be stopped. "
+         "Use this only if the newer data folder is lost, or the backup has its own copy of the store: "
+         "the backup can delete segments that the newer folder needs.\n"
+         "  ripariumctl tiered-storage take-over -d shop.data"},
     };
 }
-// clang-format on
 
 } // namespace ctl

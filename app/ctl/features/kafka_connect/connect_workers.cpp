@@ -109,22 +109,52 @@ int connect_logs(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands connect_worker_commands() {
     return {
-        {section::connect, "connect enable", "", "Start Kafka Connect, or change its number of workers", Target::local_cluster, connect_enable,
-         {{"--workers", "N", "Number of workers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
-         "Waits until the workers answer, and saves the choice. It downloads nothing: run `plugin install connect` first. Connectors run as you, so enable Connect only in a data folder that you trust.\n  ripariumctl connect enable --workers 2"},
-        {section::connect, "connect disable", "", "Stop Kafka Connect", Target::local_cluster, connect_disable, {},
-         "Connectors and their offsets are kept. The workers of MSK Connect keep running.\n  ripariumctl connect disable"},
-        {section::connect, "connect workers", "", "List the Kafka Connect workers", Target::local_cluster, connect_workers,
+        {section::connect,
+         "connect enable",
+         "",
+         "Start Kafka Connect, or change its number of workers",
+         Target::local_cluster,
+         connect_enable,
+         {{"--workers", "N",
+           "Number of workers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
+         "Waits until the workers answer, and saves the choice. "
+         "It downloads nothing: run `plugin install connect` first. "
+         "Connectors run as you, so enable Connect only in a data folder that you trust.\n"
+         "  ripariumctl connect enable --workers 2"},
+
+        {section::connect,
+         "connect disable",
+         "",
+         "Stop Kafka Connect",
+         Target::local_cluster,
+         connect_disable,
+         {},
+         "Connectors and their offsets are kept. The workers of MSK Connect keep running.\n"
+         "  ripariumctl connect disable"},
+
+        {section::connect,
+         "connect workers",
+         "",
+         "List the Kafka Connect workers",
+         Target::local_cluster,
+         connect_workers,
          {output_option},
-         "Includes the workers of MSK Connect, and shows why each worker last ended.\n  ripariumctl connect workers"},
-        {section::connect, "connect logs", "", "Print the log of the Kafka Connect workers", Target::local_cluster, connect_logs,
+         "Includes the workers of MSK Connect, and shows why each worker last ended.\n"
+         "  ripariumctl connect workers"},
+
+        {section::connect,
+         "connect logs",
+         "",
+         "Print the log of the Kafka Connect workers",
+         Target::local_cluster,
+         connect_logs,
          {{"--group", "NAME", "Read this worker group of MSK Connect instead of the default group"},
           {"--tail", "N", "Start with the last N events (default: 100)"},
           {"--follow", "", "Keep printing new events"}},
-         "Passwords are masked.\n  ripariumctl connect logs --follow"},
+         "Passwords are masked.\n"
+         "  ripariumctl connect logs --follow"},
     };
 }
 
@@ -134,19 +164,32 @@ Commands plugin_commands();
 
 Feature kafka_connect_feature() {
     return {
-        .commands = {connect_worker_commands, connector_commands, connector_control_commands, plugin_commands},
-        .context_options = {
-            {{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"}, "connect.url"},
-            {{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"}, "connect.basic.auth.user.info", "--connect-url", "Kafka Connect password: "},
-            {{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"}, "connect.ssl.ca.location", "--connect-url"},
-            {{"--msk-connect", "REGION", "Show this cluster's connectors in MSK Connect"}, "msk.connect.region"},
-            {{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "msk.connect.endpoint", "--msk-connect"}},
-        .layout_options = {{"--connect", "", "Run a Kafka Connect worker, with its REST API on port 8083; install it first with `plugin install connect`"}},
-        .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
-            if (call.has("--connect")) layout.connect_workers = std::max(1, layout.connect_workers);
-        },
+        .commands = {connect_worker_commands, connector_commands, connector_control_commands,
+                     plugin_commands},
+        .context_options =
+            {{{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"},
+              "connect.url"},
+             {{"--connect-username", "NAME",
+               "User name for Kafka Connect; asks for the password, or reads it after the registry's"},
+              "connect.basic.auth.user.info",
+              "--connect-url",
+              "Kafka Connect password: "},
+             {{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"},
+              "connect.ssl.ca.location",
+              "--connect-url"},
+             {{"--msk-connect", "REGION", "Show this cluster's connectors in MSK Connect"},
+              "msk.connect.region"},
+             {{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"},
+              "msk.connect.endpoint",
+              "--msk-connect"}},
+        .layout_options = {{"--connect", "",
+                            "Run a Kafka Connect worker, with its REST API on port 8083; "
+                            "install it first with `plugin install connect`"}},
+        .adapt_layout =
+            [](const Invocation& call, api::ClusterLayout& layout) {
+                if (call.has("--connect")) layout.connect_workers = std::max(1, layout.connect_workers);
+            },
         .run_variables = {{"connect", "KAFKA_CONNECT_URL"}}};
 }
-// clang-format on
 
 } // namespace ctl

@@ -308,51 +308,146 @@ int connector_offsets(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
-constexpr Option worker_group_option{"--worker-group", "NAME", "Select the worker group, if several have a connector of this name"};
+constexpr Option worker_group_option{"--worker-group", "NAME",
+                                     "Select the worker group, if several have a connector of this name"};
 
 Commands connector_commands() {
     const Option config{"--config", "KEY=VALUE", "Set a configuration key", true};
 
     return {
-        {section::connect, "connector list", "", "List connectors with their health and lag", Target::any_cluster, connector_list,
-         {output_option}, "  ripariumctl connector list"},
-        {section::connect, "connector classes", "", "List the connector classes that the workers have loaded", Target::any_cluster, connector_classes,
-         {{"--all", "", "Include converters, transforms and predicates"}, output_option}, "  ripariumctl connector classes --all"},
-        {section::connect, "connector create", "[CONNECTOR]", "Create a connector and wait until it runs", Target::any_cluster, connector_create,
-         {{"--file", "FILE", "Read the configuration as JSON or Java properties; - is standard input"}, config, {"--replace", "", "Replace the configuration if the connector exists, and do not wait"},
-          {"--dry-run", "", "Only validate the configuration"}, {"--no-wait", "", "Do not wait for the connector to start"}},
-         "Put passwords in the file, because other users can see command lines.\n  ripariumctl connector create -f register-mysql.json\n"
-         "  ripariumctl connector create to-file --config connector.class=FileStreamSink --config topics=orders --config file=/tmp/orders.txt"},
-        {section::connect, "connector update", "CONNECTOR", "Change some settings of a connector", Target::any_cluster, connector_update,
-         {config, {"--unset", "NAME", "Remove a configuration key", true}, worker_group_option}, "  ripariumctl connector update to-s3 --config flush.size=100"},
-        {section::connect, "connector status", "CONNECTOR", "Show a connector's health, tasks and configuration", Target::any_cluster, connector_status,
+        {section::connect,
+         "connector list",
+         "",
+         "List connectors with their health and lag",
+         Target::any_cluster,
+         connector_list,
+         {output_option},
+         "  ripariumctl connector list"},
+
+        {section::connect,
+         "connector classes",
+         "",
+         "List the connector classes that the workers have loaded",
+         Target::any_cluster,
+         connector_classes,
+         {{"--all", "", "Include converters, transforms and predicates"}, output_option},
+         "  ripariumctl connector classes --all"},
+
+        {section::connect,
+         "connector create",
+         "[CONNECTOR]",
+         "Create a connector and wait until it runs",
+         Target::any_cluster,
+         connector_create,
+         {{"--file", "FILE", "Read the configuration as JSON or Java properties; - is standard input"},
+          config,
+          {"--replace", "", "Replace the configuration if the connector exists, and do not wait"},
+          {"--dry-run", "", "Only validate the configuration"},
+          {"--no-wait", "", "Do not wait for the connector to start"}},
+         "Put passwords in the file, because other users can see command lines.\n"
+         "  ripariumctl connector create -f register-mysql.json\n"
+         "  ripariumctl connector create to-file --config connector.class=FileStreamSink "
+         "--config topics=orders --config file=/tmp/orders.txt"},
+
+        {section::connect,
+         "connector update",
+         "CONNECTOR",
+         "Change some settings of a connector",
+         Target::any_cluster,
+         connector_update,
+         {config, {"--unset", "NAME", "Remove a configuration key", true}, worker_group_option},
+         "  ripariumctl connector update to-s3 --config flush.size=100"},
+
+        {section::connect,
+         "connector status",
+         "CONNECTOR",
+         "Show a connector's health, tasks and configuration",
+         Target::any_cluster,
+         connector_status,
          {{"--trace", "", "Include the stack trace of a failure"}, worker_group_option, output_option},
-         "A failure is shown with its root cause, the record and the fix. Passwords are masked.\n  ripariumctl connector status to-s3"},
-        {section::connect, "connector logs", "[CONNECTOR]", "Print the log of a connector, or of the workers", Target::local_cluster, connector_logs,
-         {{"--tail", "N", "Print the last N events (default: 100)"}, {"--follow", "", "Keep printing new events"}, worker_group_option, line_output_option},
+         "A failure is shown with its root cause, the record and the fix. Passwords are masked.\n"
+         "  ripariumctl connector status to-s3"},
+
+        {section::connect,
+         "connector logs",
+         "[CONNECTOR]",
+         "Print the log of a connector, or of the workers",
+         Target::local_cluster,
+         connector_logs,
+         {{"--tail", "N", "Print the last N events (default: 100)"},
+          {"--follow", "", "Keep printing new events"},
+          worker_group_option,
+          line_output_option},
          "  ripariumctl connector logs to-s3 --follow"},
     };
 }
 
 Commands connector_control_commands() {
     return {
-        {section::connect, "connector pause", "CONNECTOR", "Pause a connector, and keep its tasks and connections", Target::any_cluster, connector_pause,
-         {worker_group_option}, "  ripariumctl connector pause to-s3"},
-        {section::connect, "connector stop", "CONNECTOR", "Stop a connector, and shut down its tasks", Target::any_cluster, connector_stop,
-         {worker_group_option}, "  ripariumctl connector stop to-s3"},
-        {section::connect, "connector resume", "CONNECTOR", "Resume a paused or stopped connector", Target::any_cluster, connector_resume,
-         {worker_group_option}, "  ripariumctl connector resume to-s3"},
-        {section::connect, "connector restart", "CONNECTOR", "Restart a connector and its tasks", Target::any_cluster, connector_restart,
-         {{"--only-failed", "", "Restart only what has failed"}, {"--task", "N", "Restart only this task"}, worker_group_option}, "  ripariumctl connector restart to-s3 --only-failed"},
-        {section::connect, "connector offsets", "CONNECTOR", "Show, change or reset a connector's offsets", Target::any_cluster, connector_offsets,
-         {{"--set", "TOPIC:PARTITION=OFFSET", "Set the next offset that a sink reads", true}, {"--file", "FILE", "Set the offsets in this file, which has the format of --output json"},
-          {"--reset", "", "Delete all offsets, so that the connector starts over"}, {"--skip", "", "Continue after the record that stopped a sink"}, yes_option, worker_group_option, output_option},
-         "The connector is stopped during a change.\n  ripariumctl connector offsets to-s3 --set orders:0=42"},
-        {section::connect, "connector delete", "CONNECTOR", "Delete a connector", Target::any_cluster, connector_delete,
-         {yes_option, worker_group_option}, "A new connector with the same name continues from its offsets.\n  ripariumctl connector delete to-s3"},
+        {section::connect,
+         "connector pause",
+         "CONNECTOR",
+         "Pause a connector, and keep its tasks and connections",
+         Target::any_cluster,
+         connector_pause,
+         {worker_group_option},
+         "  ripariumctl connector pause to-s3"},
+
+        {section::connect,
+         "connector stop",
+         "CONNECTOR",
+         "Stop a connector, and shut down its tasks",
+         Target::any_cluster,
+         connector_stop,
+         {worker_group_option},
+         "  ripariumctl connector stop to-s3"},
+
+        {section::connect,
+         "connector resume",
+         "CONNECTOR",
+         "Resume a paused or stopped connector",
+         Target::any_cluster,
+         connector_resume,
+         {worker_group_option},
+         "  ripariumctl connector resume to-s3"},
+
+        {section::connect,
+         "connector restart",
+         "CONNECTOR",
+         "Restart a connector and its tasks",
+         Target::any_cluster,
+         connector_restart,
+         {{"--only-failed", "", "Restart only what has failed"},
+          {"--task", "N", "Restart only this task"},
+          worker_group_option},
+         "  ripariumctl connector restart to-s3 --only-failed"},
+
+        {section::connect,
+         "connector offsets",
+         "CONNECTOR",
+         "Show, change or reset a connector's offsets",
+         Target::any_cluster,
+         connector_offsets,
+         {{"--set", "TOPIC:PARTITION=OFFSET", "Set the next offset that a sink reads", true},
+          {"--file", "FILE", "Set the offsets in this file, which has the format of --output json"},
+          {"--reset", "", "Delete all offsets, so that the connector starts over"},
+          {"--skip", "", "Continue after the record that stopped a sink"},
+          yes_option,
+          worker_group_option,
+          output_option},
+         "The connector is stopped during a change.\n"
+         "  ripariumctl connector offsets to-s3 --set orders:0=42"},
+
+        {section::connect,
+         "connector delete",
+         "CONNECTOR",
+         "Delete a connector",
+         Target::any_cluster,
+         connector_delete,
+         {yes_option, worker_group_option},
+         "A new connector with the same name continues from its offsets.\n"
+         "  ripariumctl connector delete to-s3"},
     };
 }
-// clang-format on
 
 } // namespace ctl

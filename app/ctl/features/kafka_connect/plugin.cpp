@@ -109,27 +109,46 @@ int plugin_remove(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands plugin_commands() {
     return {
-        {section::connect, "plugin list", "", "List the Kafka Connect plugins of the catalogue and those that you added", Target::no_cluster, plugin_list,
+        {section::connect,
+         "plugin list",
+         "",
+         "List the Kafka Connect plugins of the catalogue and those that you added",
+         Target::no_cluster,
+         plugin_list,
          {output_option},
-         "All local clusters share the installed plugins. The JSON output also has the licences and the connector classes.\n"
+         "All local clusters share the installed plugins. "
+         "The JSON output also has the licences and the connector classes.\n"
          "  ripariumctl plugin list"},
-        {section::connect, "plugin install", "PLUGIN", "Install a Kafka Connect plugin by name, from a file or by Maven coordinates", Target::no_cluster, plugin_install,
+
+        {section::connect,
+         "plugin install",
+         "PLUGIN",
+         "Install a Kafka Connect plugin by name, from a file or by Maven coordinates",
+         Target::no_cluster,
+         plugin_install,
          {output_option},
-         "PLUGIN is a name from 'plugin list', a JAR, ZIP or tar.gz file, or GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]]. "
-         "The worker is installed too if it is missing, and running workers restart to load the plugin. It needs Java 17 or later and Maven, and uses "
-         "the mirror and the proxy in ~/.m2/settings.xml. A plugin runs with your permissions, so install only those that you trust.\n"
+         "PLUGIN is a name from 'plugin list', a JAR, ZIP or tar.gz file, "
+         "or GROUP:ARTIFACT:VERSION[:PACKAGING[:CLASSIFIER]]. "
+         "The worker is installed too if it is missing, and running workers restart to load the plugin. "
+         "It needs Java 17 or later and Maven, and uses the mirror and the proxy in ~/.m2/settings.xml. "
+         "A plugin runs with your permissions, so install only those that you trust.\n"
          "  ripariumctl plugin install debezium-mysql\n"
          "  ripariumctl plugin install ./my-connector-1.0.zip\n"
          "  ripariumctl plugin install io.debezium:debezium-connector-mariadb:3.7.1.Final"},
-        {section::connect, "plugin remove", "PLUGIN", "Remove a Kafka Connect plugin", Target::no_cluster, plugin_remove,
+
+        {section::connect,
+         "plugin remove",
+         "PLUGIN",
+         "Remove a Kafka Connect plugin",
+         Target::no_cluster,
+         plugin_remove,
          {output_option},
-         "Connectors that use it fail until it is installed again, and keep their offsets. Removing connect deletes the worker and all plugins.\n"
+         "Connectors that use it fail until it is installed again, and keep their offsets. "
+         "Removing connect deletes the worker and all plugins.\n"
          "  ripariumctl plugin remove debezium-mysql"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -158,37 +158,64 @@ int firehose_delete(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands firehose_commands() {
     return {
-        {section::aws, "firehose create", "STREAM", "Create a Firehose stream that delivers records to S3", Target::no_cluster, firehose_create,
+        {section::aws,
+         "firehose create",
+         "STREAM",
+         "Create a Firehose stream that delivers records to S3",
+         Target::no_cluster,
+         firehose_create,
          {{"--bucket", "NAME", "Write to this bucket (required)"},
-          {"--cluster", "NAME", "Read from this MSK cluster of the account, given by name or ARN (default: Direct PUT)"},
+          {"--cluster", "NAME",
+           "Read from this MSK cluster of the account, given by name or ARN (default: Direct PUT)"},
           {"--topic", "TOPIC", "Read this topic of the cluster"},
           {"--from-beginning", "", "Start at the earliest offset (default: with the records that follow)"},
           {"--prefix", "PREFIX", "Start the keys with this text, which can contain !{timestamp:PATTERN}"},
           {"--error-prefix", "PREFIX", "Write failed records under this prefix"},
           {"--time-zone", "NAME", "Use this time zone in the keys, such as Asia/Tokyo (default: UTC)"},
           {"--buffer-mb", "N", "Write an object when the buffer has N MB (default: 5)"},
-          {"--buffer-interval", "DURATION", "Write an object after this long at the latest, rounded up to seconds (default: 5min)"},
-          {"--compression", "UNCOMPRESSED|GZIP|ZIP|Snappy|HADOOP_SNAPPY", "Compress the objects (default: UNCOMPRESSED)"},
+          {"--buffer-interval", "DURATION",
+           "Write an object after this long at the latest, rounded up to seconds (default: 5min)"},
+          {"--compression", "UNCOMPRESSED|GZIP|ZIP|Snappy|HADOOP_SNAPPY",
+           "Compress the objects (default: UNCOMPRESSED)"},
           {"--newline", "", "End each record with a newline"},
           {"--function", "FUNCTION", "Transform the records with this Lambda function"},
           {"--role", "ARN", "Act with this role's permissions (default: the root's)"},
-          account_option, output_option},
+          account_option,
+          output_option},
          "Prints the stream's ARN. Records wait until the bucket exists.\n"
-         "  ripariumctl firehose create orders --cluster shop --topic orders --bucket lake --newline --buffer-interval 10s"},
-        {section::aws, "firehose list", "", "List the Firehose streams with their lag and problems", Target::no_cluster, firehose_list,
+         "  ripariumctl firehose create orders --cluster shop --topic orders --bucket lake --newline "
+         "--buffer-interval 10s"},
+
+        {section::aws,
+         "firehose list",
+         "",
+         "List the Firehose streams with their lag and problems",
+         Target::no_cluster,
+         firehose_list,
          {account_option, output_option},
          "  ripariumctl firehose list --account account"},
-        {section::aws, "firehose describe", "STREAM", "Show a stream's problem, latest objects and log", Target::no_cluster, firehose_describe,
+
+        {section::aws,
+         "firehose describe",
+         "STREAM",
+         "Show a stream's problem, latest objects and log",
+         Target::no_cluster,
+         firehose_describe,
          {account_option, output_option},
          "  ripariumctl firehose describe orders"},
-        {section::aws, "firehose delete", "STREAM", "Delete a Firehose stream", Target::no_cluster, firehose_delete,
+
+        {section::aws,
+         "firehose delete",
+         "STREAM",
+         "Delete a Firehose stream",
+         Target::no_cluster,
+         firehose_delete,
          {account_option, yes_option},
-         "Its objects remain. Undelivered Direct PUT records are discarded.\n  ripariumctl firehose delete orders"},
+         "Its objects remain. Undelivered Direct PUT records are discarded.\n"
+         "  ripariumctl firehose delete orders"},
     };
 }
-// clang-format on
 
 } // namespace ctl

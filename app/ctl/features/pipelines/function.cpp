@@ -75,24 +75,46 @@ int function_remove(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands function_commands() {
     return {
-        {section::aws, "function add", "NAME", "Define a Lambda function as a local command or URL", Target::no_cluster, function_add,
-         {{"--command", "COMMAND", "Run this shell command in the current folder, with the event on standard input"},
+        {section::aws,
+         "function add",
+         "NAME",
+         "Define a Lambda function as a local command or URL",
+         Target::no_cluster,
+         function_add,
+         {{"--command", "COMMAND",
+           "Run this shell command in the current folder, with the event on standard input"},
           {"--url", "URL", "POST the event to this URL"},
           {"--timeout", "DURATION", "Fail an invocation after this time, at most 24h (default: 15min)"},
-          {"--role", "ARN", "Read Kafka with this IAM role (default: the role that the mapping already has, or the account root)"},
+          {"--role", "ARN",
+           "Read Kafka with this IAM role (default: the role that the mapping already has, "
+           "or the account root)"},
           account_option},
-         "Event source mappings and Firehose transformations invoke it. It replaces a local function of the same name, and overrides one in the AWS emulator, so that "
-         "a handler can run under a debugger. An invocation succeeds with exit code 0 or an HTTP status of 2xx.\n"
+         "Event source mappings and Firehose transformations invoke it. "
+         "It replaces a local function of the same name, and overrides one in the AWS emulator, "
+         "so that a handler can run under a debugger. "
+         "An invocation succeeds with exit code 0 or an HTTP status of 2xx.\n"
          "  ripariumctl function add orders --url http://127.0.0.1:9000/ --timeout 2h\n"
          "  ripariumctl function add orders --command ./handler.py --account account"},
-        {section::aws, "function list", "", "List the local functions", Target::no_cluster, function_list,
+
+        {section::aws,
+         "function list",
+         "",
+         "List the local functions",
+         Target::no_cluster,
+         function_list,
          {account_option, output_option},
-         "A function from someone else's account folder is blocked until you approve it with `approval grant`.\n"
+         "A function from someone else's account folder is blocked until you approve it with `approval "
+         "grant`.\n"
          "  ripariumctl function list"},
-        {section::aws, "function remove", "NAME", "Remove a local function", Target::no_cluster, function_remove,
+
+        {section::aws,
+         "function remove",
+         "NAME",
+         "Remove a local function",
+         Target::no_cluster,
+         function_remove,
          {account_option},
          "Its mappings then invoke the AWS emulator's function of that name.\n"
          "  ripariumctl function remove orders"},
@@ -103,10 +125,8 @@ Commands mapping_commands();
 Commands firehose_commands();
 
 Feature pipelines_feature() {
-    return {
-        .commands = {function_commands, mapping_commands, firehose_commands},
-        .listed_after = capture_commands};
+    return {.commands = {function_commands, mapping_commands, firehose_commands},
+            .listed_after = capture_commands};
 }
-// clang-format on
 
 } // namespace ctl

@@ -237,10 +237,14 @@ int mapping_replay(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands mapping_commands() {
     return {
-        {section::aws, "mapping create", "FUNCTION TOPIC", "Invoke a Lambda function with a topic's records", Target::no_cluster, mapping_create,
+        {section::aws,
+         "mapping create",
+         "FUNCTION TOPIC",
+         "Invoke a Lambda function with a topic's records",
+         Target::no_cluster,
+         mapping_create,
          {{"--cluster", "NAME", "Read from this MSK cluster of the account, given by name or ARN"},
           {"--bootstrap-server", "HOST:PORT", "Read from self-managed Kafka instead"},
           {"--group", "GROUP", "Use this consumer group (default: the mapping's UUID)"},
@@ -249,35 +253,75 @@ Commands mapping_commands() {
           {"--batch-size", "N", "Send at most N records in one event (default: 100)"},
           {"--window", "DURATION", "Wait this long for a full batch, rounded up to seconds (default: 500ms)"},
           {"--filter", "PATTERN", "Send only records that match an EventBridge pattern", true},
-          {"--on-failure", "DESTINATION", "Send failed records to kafka://TOPIC, or to the ARN of a queue, an SNS topic or a bucket"},
+          {"--on-failure", "DESTINATION",
+           "Send failed records to kafka://TOPIC, or to the ARN of a queue, an SNS topic or a bucket"},
           {"--max-retries", "N", "Retry a batch N times before it goes to the destination (default: 10)"},
           {"--max-record-age", "DURATION", "Send older records to the destination"},
           {"--bisect", "", "Split a failed batch in two and retry each half"},
           {"--report-item-failures", "", "Retry only the records in the response's batchItemFailures"},
           {"--scram-secret", "ARN", "Authenticate with the SASL/SCRAM credentials in this secret"},
           {"--disabled", "", "Create the mapping without starting it"},
-          account_option, output_option},
+          account_option,
+          output_option},
          "Prints the mapping's UUID. Without --on-failure, a failed batch is retried until it succeeds.\n"
          "  ripariumctl mapping create orders orders --cluster shop --from-beginning\n"
-         "  ripariumctl mapping create audit orders --bootstrap-server localhost:9092 --bisect --on-failure kafka://orders-dlq"},
-        {section::aws, "mapping list", "", "List the event source mappings with their state and lag", Target::no_cluster, mapping_list,
+         "  ripariumctl mapping create audit orders --bootstrap-server localhost:9092 --bisect "
+         "--on-failure kafka://orders-dlq"},
+
+        {section::aws,
+         "mapping list",
+         "",
+         "List the event source mappings with their state and lag",
+         Target::no_cluster,
+         mapping_list,
          {account_option, output_option},
          "  ripariumctl mapping list --account account"},
-        {section::aws, "mapping describe", "MAPPING", "Show a mapping's problem, latest batches and log", Target::no_cluster, mapping_describe,
-         {{"--batch", "N", "Show the event, the response and the log of this batch"}, account_option, output_option},
+
+        {section::aws,
+         "mapping describe",
+         "MAPPING",
+         "Show a mapping's problem, latest batches and log",
+         Target::no_cluster,
+         mapping_describe,
+         {{"--batch", "N", "Show the event, the response and the log of this batch"},
+          account_option,
+          output_option},
          "MAPPING is a UUID, its first characters, or the name of the mapping's function.\n"
-         "  ripariumctl mapping describe orders\n  ripariumctl mapping describe orders --batch 7"},
-        {section::aws, "mapping enable|disable", "MAPPING", "Start or stop a mapping", Target::no_cluster, mapping_change,
+         "  ripariumctl mapping describe orders\n"
+         "  ripariumctl mapping describe orders --batch 7"},
+
+        {section::aws,
+         "mapping enable|disable",
+         "MAPPING",
+         "Start or stop a mapping",
+         Target::no_cluster,
+         mapping_change,
          {account_option},
-         "A mapping continues at its consumer group's committed offsets.\n  ripariumctl mapping disable orders"},
-        {section::aws, "mapping delete", "MAPPING", "Delete a mapping", Target::no_cluster, mapping_change,
+         "A mapping continues at its consumer group's committed offsets.\n"
+         "  ripariumctl mapping disable orders"},
+
+        {section::aws,
+         "mapping delete",
+         "MAPPING",
+         "Delete a mapping",
+         Target::no_cluster,
+         mapping_change,
          {account_option, yes_option},
-         "Its consumer group and the offsets remain.\n  ripariumctl mapping delete orders"},
-        {section::aws, "mapping replay", "MAPPING", "Invoke the function again with the event of a batch", Target::no_cluster, mapping_replay,
-         {{"--batch", "N", "Replay this batch (default: the latest that failed)"}, account_option, output_option},
-         "Prints the response, and the function's log on standard error. No offset changes.\n  ripariumctl mapping replay orders"},
+         "Its consumer group and the offsets remain.\n"
+         "  ripariumctl mapping delete orders"},
+
+        {section::aws,
+         "mapping replay",
+         "MAPPING",
+         "Invoke the function again with the event of a batch",
+         Target::no_cluster,
+         mapping_replay,
+         {{"--batch", "N", "Replay this batch (default: the latest that failed)"},
+          account_option,
+          output_option},
+         "Prints the response, and the function's log on standard error. No offset changes.\n"
+         "  ripariumctl mapping replay orders"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -294,59 +294,147 @@ int schema_config(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands schema_commands() {
-    const Option type{"--type", "avro|protobuf|json", "Schema type (default: by the extension .avsc, .proto or .json)"};
-    const Option reference{"--reference", "NAME=SUBJECT", "Resolve a type name, import or $ref with this subject; append :VERSION for another than the latest", true};
+    const Option type{"--type", "avro|protobuf|json",
+                      "Schema type (default: by the extension .avsc, .proto or .json)"};
+    const Option reference{"--reference", "NAME=SUBJECT",
+                           "Resolve a type name, import or $ref with this subject; "
+                           "append :VERSION for another than the latest",
+                           true};
 
     return {
-        {section::schemas, "schema list", "[SUBJECT]", "List subjects, or the versions of one", Target::brokers, schema_list,
+        {section::schemas,
+         "schema list",
+         "[SUBJECT]",
+         "List subjects, or the versions of one",
+         Target::brokers,
+         schema_list,
          {{"--deleted", "", "Include what is soft-deleted"}, output_option},
-         "  ripariumctl schema list\n  ripariumctl schema list orders-value --deleted"},
-        {section::schemas, "schema get", "[SUBJECT]", "Print a schema", Target::brokers, schema_get,
-         {{"--version", "N", "Print this version (default: latest)"}, {"--id", "SCHEMA_ID", "Find the schema by its ID, GUID or Glue version ID"}, output_option},
-         "  ripariumctl schema get orders-value\n  ripariumctl schema get --id 7 -o json"},
-        {section::schemas, "schema register", "SUBJECT FILE", "Register a schema as a subject's next version", Target::brokers, schema_register,
-         {type, reference, {"--normalize", "", "Normalize the schema first"}, {"--id", "SCHEMA_ID", "Use this ID; requires IMPORT mode"}, {"--version", "N", "Use this version; requires IMPORT mode"}, output_option},
-         "If the subject already has the schema, nothing changes. The FILE - is standard input.\n  ripariumctl schema register orders-value order.avsc --reference shop.Money=money"},
-        {section::schemas, "schema check", "SUBJECT FILE", "Check that a schema is valid and compatible with a subject", Target::brokers, schema_check,
+         "  ripariumctl schema list\n"
+         "  ripariumctl schema list orders-value --deleted"},
+
+        {section::schemas,
+         "schema get",
+         "[SUBJECT]",
+         "Print a schema",
+         Target::brokers,
+         schema_get,
+         {{"--version", "N", "Print this version (default: latest)"},
+          {"--id", "SCHEMA_ID", "Find the schema by its ID, GUID or Glue version ID"},
+          output_option},
+         "  ripariumctl schema get orders-value\n"
+         "  ripariumctl schema get --id 7 -o json"},
+
+        {section::schemas,
+         "schema register",
+         "SUBJECT FILE",
+         "Register a schema as a subject's next version",
+         Target::brokers,
+         schema_register,
+         {type,
+          reference,
+          {"--normalize", "", "Normalize the schema first"},
+          {"--id", "SCHEMA_ID", "Use this ID; requires IMPORT mode"},
+          {"--version", "N", "Use this version; requires IMPORT mode"},
+          output_option},
+         "If the subject already has the schema, nothing changes. The FILE - is standard input.\n"
+         "  ripariumctl schema register orders-value order.avsc --reference shop.Money=money"},
+
+        {section::schemas,
+         "schema check",
+         "SUBJECT FILE",
+         "Check that a schema is valid and compatible with a subject",
+         Target::brokers,
+         schema_check,
          {type, reference, output_option},
-         "Nothing is registered. The exit code is 0 if the schema is compatible, 1 if it is incompatible or invalid, and 2 after an error.\n  ripariumctl schema check orders-value order.avsc --schema-registry-url https://registry.example.com"},
-        {section::schemas, "schema delete", "SUBJECT", "Delete a subject or one of its versions", Target::brokers, schema_delete,
-         {{"--version", "N", "Delete only this version, or `latest`"}, {"--permanent", "", "Delete permanently instead of soft-deleting"}, yes_option},
-         "After a soft deletion, consumers can still find the schema by its ID.\n  ripariumctl schema delete orders-value --version 2"},
+         "Nothing is registered. "
+         "The exit code is 0 if the schema is compatible, 1 if it is incompatible or invalid, "
+         "and 2 after an error.\n"
+         "  ripariumctl schema check orders-value order.avsc "
+         "--schema-registry-url https://registry.example.com"},
+
+        {section::schemas,
+         "schema delete",
+         "SUBJECT",
+         "Delete a subject or one of its versions",
+         Target::brokers,
+         schema_delete,
+         {{"--version", "N", "Delete only this version, or `latest`"},
+          {"--permanent", "", "Delete permanently instead of soft-deleting"},
+          yes_option},
+         "After a soft deletion, consumers can still find the schema by its ID.\n"
+         "  ripariumctl schema delete orders-value --version 2"},
     };
 }
 
 Commands registry_setting_commands() {
     return {
-        {section::schemas, "schema config", "[SUBJECT]", "Show or set the compatibility level and the mode", Target::brokers, schema_config,
-         {{"--compatibility", "LEVEL", "Set NONE, BACKWARD, FORWARD or FULL; the last three also with _TRANSITIVE"}, {"--mode", "MODE", "Set READWRITE, READONLY, READONLY_OVERRIDE or IMPORT"},
-          {"--force", "", "Allow IMPORT mode although schemas exist"}, output_option},
-         "Without a subject, the settings are the registry's. The value `default` removes a setting.\n  ripariumctl schema config orders-value --compatibility FULL_TRANSITIVE"},
-        {section::schemas, "schema enable", "", "Start the schema registry of a local cluster", Target::local_cluster, schema_enable, {},
-         "The setting is saved with the cluster.\n  ripariumctl schema enable"},
-        {section::schemas, "schema disable", "", "Stop the schema registry of a local cluster", Target::local_cluster, schema_disable, {},
-         "The schemas are kept.\n  ripariumctl schema disable"},
+        {section::schemas,
+         "schema config",
+         "[SUBJECT]",
+         "Show or set the compatibility level and the mode",
+         Target::brokers,
+         schema_config,
+         {{"--compatibility", "LEVEL",
+           "Set NONE, BACKWARD, FORWARD or FULL; the last three also with _TRANSITIVE"},
+          {"--mode", "MODE", "Set READWRITE, READONLY, READONLY_OVERRIDE or IMPORT"},
+          {"--force", "", "Allow IMPORT mode although schemas exist"},
+          output_option},
+         "Without a subject, the settings are the registry's. The value `default` removes a setting.\n"
+         "  ripariumctl schema config orders-value --compatibility FULL_TRANSITIVE"},
+
+        {section::schemas,
+         "schema enable",
+         "",
+         "Start the schema registry of a local cluster",
+         Target::local_cluster,
+         schema_enable,
+         {},
+         "The setting is saved with the cluster.\n"
+         "  ripariumctl schema enable"},
+
+        {section::schemas,
+         "schema disable",
+         "",
+         "Stop the schema registry of a local cluster",
+         Target::local_cluster,
+         schema_disable,
+         {},
+         "The schemas are kept.\n"
+         "  ripariumctl schema disable"},
     };
 }
 
 Feature schema_registry_feature() {
     return {
         .commands = {schema_commands, registry_setting_commands},
-        .context_options = {
-            {{"--schema-registry-url", "URL", "Use this Confluent-compatible schema registry"}, "schema.registry.url"},
-            {{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"}, "schema.registry.basic.auth.user.info", "--schema-registry-url", "Schema registry password: "},
-            {{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"}, "schema.registry.ssl.ca.location", "--schema-registry-url"},
-            {{"--glue-registry", "NAME", "Use this registry of AWS Glue"}, "glue.registry.name"},
-            {{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"}, "glue.region", "--glue-registry"},
-            {{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"}, "glue.endpoint", "--glue-registry"}},
+        .context_options = {{{"--schema-registry-url", "URL",
+                              "Use this Confluent-compatible schema registry"},
+                             "schema.registry.url"},
+                            {{"--schema-registry-username", "NAME",
+                              "User name or API key for the registry; asks for the password, "
+                              "or reads it after the other secrets"},
+                             "schema.registry.basic.auth.user.info",
+                             "--schema-registry-url",
+                             "Schema registry password: "},
+                            {{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"},
+                             "schema.registry.ssl.ca.location",
+                             "--schema-registry-url"},
+                            {{"--glue-registry", "NAME", "Use this registry of AWS Glue"},
+                             "glue.registry.name"},
+                            {{"--glue-region", "REGION",
+                              "Region of the Glue registry (default: the cluster's or the profile's)"},
+                             "glue.region",
+                             "--glue-registry"},
+                            {{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"},
+                             "glue.endpoint",
+                             "--glue-registry"}},
         .layout_options = {{"--schema-registry", "", "Serve Confluent's Schema Registry API on port 8081"}},
-        .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
-            layout.schema_registry |= call.has("--schema-registry");
-        },
+        .adapt_layout =
+            [](const Invocation& call, api::ClusterLayout& layout) {
+                layout.schema_registry |= call.has("--schema-registry");
+            },
         .run_variables = {{"schema_registry", "SCHEMA_REGISTRY_URL"}}};
 }
-// clang-format on
 
 } // namespace ctl

@@ -66,23 +66,52 @@ int infer_sql_stream(const Invocation& call) {
 
 } // namespace
 
-// clang-format off
 Commands sql_commands() {
     return {
-        {section::sql, "sql", "", "Run SQL statements, or start an interactive shell", Target::any_cluster, run_sql,
+        {section::sql,
+         "sql",
+         "",
+         "Run SQL statements, or start an interactive shell",
+         Target::any_cluster,
+         run_sql,
          {{"--execute", "STATEMENT", "Run these statements instead of the shell", true},
           {"--file", "FILE", "Run the statements in a file; - is standard input", true},
           {"--from-beginning", "", "Start queries at the oldest record (auto.offset.reset=earliest)"},
           {"--property", "NAME=VALUE", "Set a property for the queries, like SET", true},
           {"--define", "NAME=VALUE", "Define a variable, like DEFINE", true},
           {"--output", "text|json|csv", "Output format; json prints one object per row (default: text)"}},
-         "The dialect is compatible with ksqlDB. Without --execute and --file, statements come from the shell or from a pipe. A script stops at its first error, with the exit code 1. Ctrl+C stops a query, and ends a script with 130. Rows go to standard output, and messages to standard error.\n  ripariumctl sql\n  ripariumctl sql --from-beginning -e 'SELECT * FROM orders EMIT CHANGES LIMIT 10'\n  ripariumctl sql -f pipeline.sql --define topic=orders\n  ripariumctl sql -e 'SHOW CONNECTORS'"},
-        {section::sql, "sql diagnose", "QUERY-ID", "Explain why a query has no output", Target::any_cluster, diagnose_sql_query, {output_option},
-         "It shows where the query started, the rows that it dropped with an example for each reason, its stream time, and when its next window closes. SHOW QUERIES lists the IDs.\n  ripariumctl sql diagnose CTAS_PER_SENSOR_2"},
-        {section::sql, "sql infer", "TOPIC", "Print a CREATE STREAM statement that fits a topic's records", Target::any_cluster, infer_sql_stream, {},
-         "It changes nothing. To run the statement, pipe it to `sql`.\n  ripariumctl sql infer orders"},
+         "The dialect is compatible with ksqlDB. "
+         "Without --execute and --file, statements come from the shell or from a pipe. "
+         "A script stops at its first error, with the exit code 1. "
+         "Ctrl+C stops a query, and ends a script with 130. "
+         "Rows go to standard output, and messages to standard error.\n"
+         "  ripariumctl sql\n"
+         "  ripariumctl sql --from-beginning -e 'SELECT * FROM orders EMIT CHANGES LIMIT 10'\n"
+         "  ripariumctl sql -f pipeline.sql --define topic=orders\n"
+         "  ripariumctl sql -e 'SHOW CONNECTORS'"},
+
+        {section::sql,
+         "sql diagnose",
+         "QUERY-ID",
+         "Explain why a query has no output",
+         Target::any_cluster,
+         diagnose_sql_query,
+         {output_option},
+         "It shows where the query started, the rows that it dropped with an example for each reason, "
+         "its stream time, and when its next window closes. "
+         "SHOW QUERIES lists the IDs.\n"
+         "  ripariumctl sql diagnose CTAS_PER_SENSOR_2"},
+
+        {section::sql,
+         "sql infer",
+         "TOPIC",
+         "Print a CREATE STREAM statement that fits a topic's records",
+         Target::any_cluster,
+         infer_sql_stream,
+         {},
+         "It changes nothing. To run the statement, pipe it to `sql`.\n"
+         "  ripariumctl sql infer orders"},
     };
 }
-// clang-format on
 
 } // namespace ctl

@@ -105,19 +105,50 @@ void start_context_sql(const Invocation& call, BlockingSession& session,
 
 } // namespace
 
-// clang-format off
 Commands sql_server_commands() {
     return {
-        {section::sql, "sql enable", "", "Start streaming SQL, or change its number of servers", Target::local_cluster, sql_enable,
-         {{"--servers", "N", "Number of servers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
-         "Waits until the servers answer, and saves the choice. It downloads nothing: run `components install sql` first. For an external cluster, use `context set --sql-servers`.\n  ripariumctl sql enable --servers 2"},
-        {section::sql, "sql disable", "", "Stop the SQL servers", Target::local_cluster, sql_disable, {},
-         "The statements are kept, and the queries continue when you enable SQL again.\n  ripariumctl sql disable"},
-        {section::sql, "sql servers", "", "List the SQL servers", Target::local_cluster, sql_list_servers, {output_option},
-         "Also shows why each server last ended.\n  ripariumctl sql servers"},
-        {section::sql, "sql logs", "", "Print the logs of the SQL servers", Target::local_cluster, sql_logs,
+        {section::sql,
+         "sql enable",
+         "",
+         "Start streaming SQL, or change its number of servers",
+         Target::local_cluster,
+         sql_enable,
+         {{"--servers", "N",
+           "Number of servers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
+         "Waits until the servers answer, and saves the choice. "
+         "It downloads nothing: run `components install sql` first. "
+         "For an external cluster, use `context set --sql-servers`.\n"
+         "  ripariumctl sql enable --servers 2"},
+
+        {section::sql,
+         "sql disable",
+         "",
+         "Stop the SQL servers",
+         Target::local_cluster,
+         sql_disable,
+         {},
+         "The statements are kept, and the queries continue when you enable SQL again.\n"
+         "  ripariumctl sql disable"},
+
+        {section::sql,
+         "sql servers",
+         "",
+         "List the SQL servers",
+         Target::local_cluster,
+         sql_list_servers,
+         {output_option},
+         "Also shows why each server last ended.\n"
+         "  ripariumctl sql servers"},
+
+        {section::sql,
+         "sql logs",
+         "",
+         "Print the logs of the SQL servers",
+         Target::local_cluster,
+         sql_logs,
          {{"--tail", "N", "Print the last N lines of each server (default: 100)"}},
-         "Passwords are masked.\n  ripariumctl sql logs --tail 20"},
+         "Passwords are masked.\n"
+         "  ripariumctl sql logs --tail 20"},
     };
 }
 
@@ -126,20 +157,35 @@ Commands sql_commands();
 Feature sql_feature() {
     return {
         .commands = {sql_commands, sql_server_commands},
-        .context_options = {
-            {{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"}, "ksql.url"},
-            {{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"}, "ksql.basic.auth.user.info", "--ksql-url", "ksqlDB password: "},
-            {{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"}, "ksql.ssl.ca.location", "--ksql-url"},
-            {{"--sql-servers", "N", "Run N SQL servers on this machine while the window or `sql` uses the context"}, "sql.servers"},
-            {{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"}, "sql.service.id", "--sql-servers"}},
-        .layout_options = {{"--sql", "", "Run a streaming SQL server, with its REST API on port 8088; install it first with `components install sql`"}},
-        .adapt_layout = [](const Invocation& call, api::ClusterLayout& layout) {
-            if (call.has("--sql")) layout.sql_servers = std::max(1, layout.sql_servers);
-        },
+        .context_options =
+            {{{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"},
+              "ksql.url"},
+             {{"--ksql-username", "NAME",
+               "User name or API key for ksqlDB; asks for the password, or reads it last"},
+              "ksql.basic.auth.user.info",
+              "--ksql-url",
+              "ksqlDB password: "},
+             {{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"},
+              "ksql.ssl.ca.location",
+              "--ksql-url"},
+             {{"--sql-servers", "N",
+               "Run N SQL servers on this machine while the window or `sql` uses the context"},
+              "sql.servers"},
+             {{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"},
+              "sql.service.id",
+              "--sql-servers"}},
+        .layout_options = {{"--sql", "",
+                            "Run a streaming SQL server, with its REST API on port 8088; "
+                            "install it first with `components install sql`"}},
+        .adapt_layout =
+            [](const Invocation& call, api::ClusterLayout& layout) {
+                if (call.has("--sql")) layout.sql_servers = std::max(1, layout.sql_servers);
+            },
         .run_variables = {{"sql", "KSQL_URL"}},
-        .document_options = {{"--start-sql", "", "Start the context's SQL server to read its statements, which also runs its queries"}},
+        .document_options =
+            {{"--start-sql", "",
+              "Start the context's SQL server to read its statements, which also runs its queries"}},
         .prepare_session = start_context_sql};
 }
-// clang-format on
 
 } // namespace ctl

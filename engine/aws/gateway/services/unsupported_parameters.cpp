@@ -19,20 +19,24 @@ struct UnsupportedParameter {
     std::string_view supported_value = {}; ///< Like false, zero and empty values, it needs no report.
 };
 
-// clang-format off
 constexpr UnsupportedParameter refused_parameters[] = {
     {"acm-pca", "ApiPassthrough", "Put the subject into the certificate signing request."},
     {"acm-pca", "ValidityNotBefore", "Omit it to get a certificate that is valid at once."},
     {"acm-pca", "ResourceOwner", "Omit it, because there is only one account.", "SELF"},
     {"ec2", "DryRun", "Use iam:SimulatePrincipalPolicy to test a permission."},
     {"ec2", "GroupName", "Use the filter group-name."},
-    {"iam", "CallerArn ContextEntries PermissionsBoundaryPolicyInputList PolicyExclusionList PolicyInputList",
+    {"iam",
+     "CallerArn ContextEntries PermissionsBoundaryPolicyInputList PolicyExclusionList "
+     "PolicyInputList",
      "Attach the policies to a user or role, and simulate that identity without context entries."},
-    {"iam", "ListAttachedRolePolicies.PathPrefix ListAttachedUserPolicies.PathPrefix "
-            "ListEntitiesForPolicy.PathPrefix PolicyUsageFilter", "Omit it, and filter the result.", "/"},
+    {"iam",
+     "ListAttachedRolePolicies.PathPrefix ListAttachedUserPolicies.PathPrefix "
+     "ListEntitiesForPolicy.PathPrefix PolicyUsageFilter",
+     "Omit it, and filter the result.", "/"},
     {"lambda", "Queues DocumentDBEventSourceConfig TumblingWindowInSeconds", "Omit it for a Kafka source."},
     {"logs", "DescribeLogGroups.logGroupClass", "Omit it, and filter the result."},
-    {"monitoring", "ChildrenOfAlarmName ParentsOfAlarmName", "Omit it, because there are no composite alarms."},
+    {"monitoring", "ChildrenOfAlarmName ParentsOfAlarmName",
+     "Omit it, because there are no composite alarms."},
     {"monitoring", "ExtendedStatistics", "Use Statistics, because percentiles are not computed."},
     {"secretsmanager", "SecretBinary", "Store the value in SecretString, for example in base64."},
     {"sts", "SerialNumber TokenCode", "Omit it, because there are no MFA devices to verify the code."},
@@ -55,8 +59,9 @@ constexpr UnsupportedParameter ignored_parameters[] = {
      "Undelivered records are stored unencrypted."},
     {"firehose", "ThroughputHintInMBs", "Throughput is not limited."},
     {"firehose", "Connectivity", "The stream uses the cluster's ordinary listeners.", "PRIVATE"},
-    {"firehose", "S3BackupConfiguration.BufferingHints S3BackupConfiguration.ErrorOutputPrefix "
-                 "S3BackupUpdate.BufferingHints S3BackupUpdate.ErrorOutputPrefix",
+    {"firehose",
+     "S3BackupConfiguration.BufferingHints S3BackupConfiguration.ErrorOutputPrefix "
+     "S3BackupUpdate.BufferingHints S3BackupUpdate.ErrorOutputPrefix",
      "The backup is written together with the transformed records."},
     {"iam", "MaxSigninSessionDuration ResetMaxSigninSessionDuration", "There is no console sign-in."},
     {"iam", "AddRoleToInstanceProfile", "There are no instances. Use sts:AssumeRole to act as the role."},
@@ -83,7 +88,6 @@ constexpr UnsupportedParameter ignored_parameters[] = {
     {"monitoring", "DashboardBody", "Dashboards are stored, but not drawn."},
     {"secretsmanager", "IncludeDeprecated", "Only the current and the previous version are kept."},
 };
-// clang-format on
 
 /// Whether a value asks for something. Tools such as Terraform also send disabled and empty settings.
 bool is_parameter_set(const Json& value, std::string_view supported_value = {}) {
