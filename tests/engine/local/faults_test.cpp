@@ -367,7 +367,8 @@ private slots:
             });
         };
         QVERIFY(watch.wait_for([&] { return moved(api::ReassignmentStep::completed) >= 0; }));
-        QCOMPARE_LE(moved(api::ReassignmentStep::started), moved(api::ReassignmentStep::completed));
+        QCOMPARE_GE(moved(api::ReassignmentStep::started), 0);
+        QCOMPARE_LT(moved(api::ReassignmentStep::started), moved(api::ReassignmentStep::completed));
 
         VERIFY_HOLDS(watch.ask(api::AddPartitions{"pair", 4}), api::Done);
         QVERIFY(watch.wait_for([&] {

@@ -80,6 +80,7 @@ private slots:
             const Parsed shorthand = parse(syntax + "message M { map<string, bool> t = 1; message N {} }");
             VERIFY_NOT_CONTAINS(shorthand->canonical_text(false), "TEntry");
             const std::string text = parse(shorthand->serialized())->canonical_text(false);
+            VERIFY_CONTAINS(text, "message N");
             QCOMPARE_LT(text.find("message TEntry"), text.find("message N"));
             QCOMPARE(parse(text)->canonical_text(false), text);
             QCOMPARE(parse(text)->path_of(1), (std::vector{0, 1}));
@@ -90,7 +91,9 @@ private slots:
         const std::string text =
             parse("option java_package = 'a'; option (z) = 2; option (z) = 1; option go_package = 'b';")
                 ->canonical_text(true);
+        VERIFY_CONTAINS(text, "java_package");
         QCOMPARE_LT(text.find("go_package"), text.find("java_package"));
+        VERIFY_CONTAINS(text, "(z) = 1");
         QCOMPARE_LT(text.find("(z) = 2"), text.find("(z) = 1"));
     }
     void errors_have_a_line_and_a_column() {
