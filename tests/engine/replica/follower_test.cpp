@@ -40,14 +40,6 @@ FollowerStep step(const ListLog& log, const LeaderResponse& response, Follower& 
 class FollowerTest : public QObject {
     Q_OBJECT
 private slots:
-    void an_epoch_ends_where_the_next_one_begins() {
-        const ListLog log = log_of({1, 1, 3, 3, 3});
-        QCOMPARE(log.end_of(LeaderEpoch(3)), end(3, 5));
-        QCOMPARE(log.end_of(LeaderEpoch(2)), end(1, 2));
-        QCOMPARE(log.end_of(LeaderEpoch(1)), end(1, 2));
-        QCOMPARE(log.end_of(LeaderEpoch(0)), end(0, 0));
-        QVERIFY(!log.end_of(LeaderEpoch(4)).known());
-    }
     void a_follower_diverges_when_its_epoch_ended_earlier_on_the_leader() {
         const ListLog log = log_of({1, 1, 3});
         QVERIFY(!replica::divergence(log, LeaderEpoch(1), Offset(2)));

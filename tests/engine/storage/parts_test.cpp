@@ -83,6 +83,22 @@ private slots:
         }
     }
 
+    void an_epoch_ends_where_the_next_one_begins() {
+        EpochCache cache;
+        QVERIFY(cache.assign(LeaderEpoch(1), Offset(0)));
+        QVERIFY(cache.assign(LeaderEpoch(3), Offset(2)));
+
+        const auto epoch_and_end = [&](std::int32_t epoch) {
+            const auto found = cache.end_of(LeaderEpoch(epoch), Offset(5));
+            return std::pair(found.epoch, found.end);
+        };
+        QCOMPARE(epoch_and_end(0), std::pair(LeaderEpoch(0), Offset(0)));
+        QCOMPARE(epoch_and_end(1), std::pair(LeaderEpoch(1), Offset(2)));
+        QCOMPARE(epoch_and_end(2), std::pair(LeaderEpoch(1), Offset(2)));
+        QCOMPARE(epoch_and_end(3), std::pair(LeaderEpoch(3), Offset(5)));
+        QCOMPARE(epoch_and_end(4), std::pair(LeaderEpoch(-1), Offset(-1)));
+    }
+
     void the_epoch_cache_behaves_like_kafkas() {
         EpochCache cache;
         QVERIFY(cache.assign(LeaderEpoch(2), Offset(10)));
