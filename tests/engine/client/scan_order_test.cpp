@@ -186,7 +186,7 @@ private slots:
                 offsets[std::get<1>(position)].push_back(std::get<2>(position));
             for (auto& [partition, end] : ends) {
                 // Each page adjoins the previous one and includes every partition that has records left.
-                QVERIFY(end == 0 || !offsets[partition].empty());
+                if (offsets[partition].empty()) QCOMPARE(end, 0);
                 for (auto at = offsets[partition].rbegin(); at != offsets[partition].rend(); ++at)
                     QCOMPARE(*at, --end);
             }

@@ -69,7 +69,7 @@ private slots:
             std::string damaged = whole;
             damaged[at] = static_cast<char>(~damaged[at]);
             const auto content = crypto::read_jks_key(damaged, "changeit");
-            QVERIFY(!content || content->key.empty() || content->key == key);
+            if (content && !content->key.empty()) QCOMPARE(content->key, key);
         }
     }
 

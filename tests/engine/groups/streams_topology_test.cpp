@@ -156,7 +156,7 @@ private:
             const std::size_t before = active.size();
             for (const auto& [task, held] : thread.before) {
                 QVERIFY(holders[task].insert(thread.process).second);
-                QVERIFY(held.role == TaskRole::standby || active.insert(task).second);
+                if (held.role != TaskRole::standby) QVERIFY(active.insert(task).second);
             }
             loads.insert(active.size() - before);
         }

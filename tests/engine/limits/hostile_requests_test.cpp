@@ -115,7 +115,7 @@ private slots:
         const RequestCost cost = fixture_->measure(frames, count);
         QCOMPARE(cost.responses.size(), count);
         QCOMPARE(cost.violation(), std::string());
-        QVERIFY(cost.longest_turn_ms < std::max(60.0, cost.cpu_ms / 4) || !resource_usage_is_meaningful);
+        if (resource_usage_is_meaningful) QCOMPARE_LT(cost.longest_turn_ms, std::max(60.0, cost.cpu_ms / 4));
     }
 
     void timestamps_are_found_in_a_large_batch_off_the_loop() {
@@ -129,7 +129,7 @@ private slots:
             request.topics.emplace_back().name = "orders";
             request.topics[0].partitions.emplace_back().timestamp = timestamp;
             const RequestCost cost = fixture_->measure(frame_of(request, version));
-            QVERIFY(cost.cpu_ms < 100 || !resource_usage_is_meaningful);
+            if (resource_usage_is_meaningful) QCOMPARE_LT(cost.cpu_ms, 100);
             const auto response = decoded_response<wire::ListOffsetsResponse>(cost.responses.at(0), version);
             QCOMPARE(response.topics.at(0).partitions.at(0).offset, offset);
         }
@@ -202,7 +202,7 @@ private slots:
         const RequestCost all = fixture_->measure(frames, count);
         QCOMPARE(all.responses.size(), count);
         QCOMPARE(all.violation(), std::string());
-        QVERIFY(all.memory_mb < 3 * single.memory_mb + 32 || !resource_usage_is_meaningful);
+        if (resource_usage_is_meaningful) QCOMPARE_LT(all.memory_mb, 3 * single.memory_mb + 32);
     }
 
     void a_costly_regex_subscription_does_not_starve_other_clients() {

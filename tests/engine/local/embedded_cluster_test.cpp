@@ -312,7 +312,7 @@ private slots:
             const auto* change = std::get_if<api::ClusterStateChanged>(&event.body);
             return change && change->state == api::ClusterState::stopped;
         });
-        QVERIFY(stopped_events == 1 || !stops_overlap);
+        if (stops_overlap) QCOMPARE(stopped_events, 1);
     }
     void commands_fail_on_a_stopped_cluster() {
         local::EmbeddedCluster session(*api::preset("single"), {});

@@ -25,11 +25,6 @@ using namespace local;
 using base::Offset;
 namespace fs = std::filesystem;
 
-template <class T>
-bool fails_with(const base::Result<T>& result, const std::string& words) {
-    return !result && result.error().detail.find(words) != std::string::npos;
-}
-
 std::set<fs::path> logs_below(const fs::path& folder) {
     std::set<fs::path> files;
     for (const auto& entry : fs::recursive_directory_iterator(folder))

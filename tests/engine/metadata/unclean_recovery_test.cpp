@@ -84,7 +84,7 @@ private slots:
                     running.push_back(id);
                     for (const int other : running) {
                         cluster.heartbeat_from(other);
-                        QVERIFY(cluster.leader() != damaged || std::ranges::count(running, damaged) == 0);
+                        if (cluster.leader() == damaged) QCOMPARE(std::ranges::count(running, damaged), 0);
                     }
                 }
                 QCOMPARE_GT(cluster.leader(), 0);

@@ -87,7 +87,7 @@ private slots:
         int delayed = 0;
         for (int i = 0; i < 2000; ++i) {
             const base::Duration delay = links.arrival(1, 2, 100, start) - start;
-            QVERIFY(delay == 0ms || delay >= 200ms);
+            if (delay != 0ms) QCOMPARE_GE(delay, 200ms);
             if (delay > 0ms) ++delayed;
         }
         QCOMPARE_GT(delayed, 140);

@@ -31,10 +31,15 @@ inline std::string listing(ObjectStore& store, const std::string& prefix = {}) {
     return text;
 }
 
+/// Succeeds if `result` has the expected error. Otherwise it says what happened, for QVERIFY to print.
 template <class T>
-bool fails(const base::Result<T>& result, std::string_view words,
-           ErrorCode code = ErrorCode::kafka_storage_error) {
-    return !result && result.error().code == code && result.error().detail.find(words) != std::string::npos;
+base::Result<> fails(const base::Result<T>& result, std::string_view words,
+                     ErrorCode code = ErrorCode::kafka_storage_error) {
+    if (result) return base::Error(base::ErrorCategory::other, "The call succeeded.");
+
+    const base::Error error = result.error();
+    if (error.code != code || error.detail.find(words) == std::string::npos) return error;
+    return {};
 }
 
 /// Text in which no range repeats.

@@ -109,7 +109,7 @@ private slots:
         for (int i = 0; i < 10; ++i) {
             step(log, {.code = ErrorCode::not_leader_or_follower}, follower);
             const base::Duration pause = follower.fetch_at() - follower_start;
-            QVERIFY(pause > last || pause == std::chrono::seconds(1));
+            if (pause != std::chrono::seconds(1)) QCOMPARE_GT(pause, last);
             last = pause;
         }
         QCOMPARE(last, base::Duration(std::chrono::seconds(1)));

@@ -242,7 +242,7 @@ private slots:
             moves += history.moves();
         }
         QCOMPARE_GT(settled, 0);
-        QVERIFY(chosen || moves > 400);
+        if (!chosen) QCOMPARE_GT(moves, 400);
     }
 };
 

@@ -115,7 +115,7 @@ private slots:
         rig.write_keys("aabbac");
         for (const int cleaned_to : {2, 4, 5, 6}) {
             const auto stats = rig.compact(*rig.log, {.map_bytes = 48}); // Room for one key.
-            QVERIFY(cleaned_to > 2 || stats.value().records_before == 2);
+            if (cleaned_to <= 2) QCOMPARE(stats.value().records_before, 2);
             QCOMPARE(rig.log->cleaned_to().value, cleaned_to);
             QVERIFY(rig.disk.exists(rig.segment(cleaned_to)));
         }

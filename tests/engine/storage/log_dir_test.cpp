@@ -75,7 +75,7 @@ private slots:
             disk_.heal();
             const auto content = disk_.content("/data/checkpoint");
             if (replaced) QCOMPARE(content, after);
-            QVERIFY(content == before || content == after);
+            if (content != before) QCOMPARE(content, after);
             if (replaced) break;
             ++failures;
         }
@@ -236,7 +236,7 @@ private slots:
         QCOMPARE((*dir->open_log(orders, topic_id, {}))->log_end_offset(), Offset(2));
         dir->pending_deletions_job()();
         for (const auto& name : disk_.files())
-            QVERIFY(name.parent_path() == folder || name.parent_path() == folder / "orders-0");
+            if (name.parent_path() != folder) QCOMPARE(name.parent_path(), folder / "orders-0");
     }
 
     void more_logs_than_file_descriptors_can_be_written_and_read() {

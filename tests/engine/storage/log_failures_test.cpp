@@ -78,7 +78,7 @@ private slots:
             rig.disk.fail_operation(n, "injected", true);
             const auto read = rig.log->read(Offset(1), 1000, Offset(9), true);
             rig.disk.heal();
-            QVERIFY(read || fails_with(read, "injected"));
+            if (!read) VERIFY_FAILS_WITH(read, "injected");
             if (read) ends.insert(read->next_offset.value);
         }
         QCOMPARE(ends, (std::set<std::int64_t>{2, 4, 6, 8, 9}));

@@ -62,7 +62,7 @@ private slots:
                 QVERIFY(rig.log->flush_job().run());
                 rig.disk.fail_operation(step, "crashed", true);
                 const bool done = rig.offload(6);
-                QVERIFY(done || step < 29);
+                if (!done) QCOMPARE_LT(step, 29);
                 base::Rng rng(step);
                 rig.crash(power_loss, &rng);
                 QCOMPARE(rig.described(),
@@ -218,7 +218,7 @@ private slots:
                 QVERIFY(rig.log->flush_job().run());
                 rig.disk.fail_operation(step, "crashed", true);
                 const bool done = rig.complete(rig.log->tiering().begin_restart(TieredLog::state_at(7)));
-                QVERIFY(done || step < 59);
+                if (!done) QCOMPARE_LT(step, 59);
                 rig.crash(step % 3 == 0);
                 const QString found = rig.described();
                 if (done || found.startsWith("0 7 "))

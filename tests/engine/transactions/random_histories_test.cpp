@@ -337,7 +337,7 @@ private slots:
             QVERIFY2(violation.empty(), fmt::format("RIPARIUM_SEED={}: {}", seed, violation).c_str());
             committed += history.committed();
         }
-        QVERIFY(only || committed > 2000);
+        if (!only) QCOMPARE_GT(committed, 2000);
     }
 };
 
