@@ -9,6 +9,7 @@ import re
 import sys
 from xml.etree import ElementTree
 
+import assertions
 import source
 import structure
 
@@ -193,6 +194,7 @@ def check_file(root, path, text, table, sources):
         yield from check_includes(root, path, text, table)
         yield from check_coroutines(code)
         yield from check_connects(code)
+        yield from assertions.violations(code)
         yield from check_sizes(path, code)
 
 

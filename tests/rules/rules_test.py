@@ -55,6 +55,21 @@ class Rules(unittest.TestCase):
             self.refused('tests/interop/cli/a_test.py', statement, 'a test is never imported')
         self.accepted('tests/interop/cli/a_test.py', 'import unittest\nfrom harness import test_libraries  # import b_test\n')
 
+    def test_an_assertion_may_not_hide_its_values(self):
+        for check, words in [('QVERIFY(a.size() == 3)', 'QCOMPARE'), ('QVERIFY((a < B{1, 2}))', 'QCOMPARE'),
+                             ('QVERIFY(a && b)', 'one check for each'), ('QVERIFY(a || b > 1)', 'into an if'),
+                             ('QVERIFY(a->text().contains("b"))', 'VERIFY_CONTAINS'),
+                             ('QVERIFY(open().has_value())', 'hides the error'),
+                             ('QTRY_VERIFY_WITH_TIMEOUT(a >= 1, 50)', 'QTRY_COMPARE')]:
+            with self.subTest(check):
+                self.refused('tests/engine/a.cpp', f'void f() {{ {check}; }}', words)
+
+    def test_templates_lambdas_and_joint_waits_are_not_hidden_comparisons(self):
+        for check in ['QVERIFY(find<A>("a == b")->ok())', 'QVERIFY(wait([&] { return a == b && c; }))',
+                      'QTRY_VERIFY(a && a->size() == 1)', 'QVERIFY2(a == b, seed)']:
+            with self.subTest(check):
+                self.accepted('tests/engine/a.cpp', f'void f() {{ {check}; }}')
+
     def test_the_table_cannot_allow_a_higher_layer(self):
         self.refused('engine/net/a.cpp', '#include "wire/b.h"\n', 'net is below wire')
 
