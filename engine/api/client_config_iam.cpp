@@ -11,15 +11,15 @@ namespace api {
 namespace {
 
 constexpr std::string_view java_iam_template =
-    R"(# With software.amazon.msk:aws-msk-iam-auth on the class path, credentials, and AWS_REGION in the environment.
-bootstrap.servers={servers}
-security.protocol=SASL_SSL
-ssl.truststore.type=PEM
-ssl.truststore.location={property}
-sasl.mechanism=AWS_MSK_IAM
-sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
-sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler
-)";
+    "# With software.amazon.msk:aws-msk-iam-auth on the class path, credentials, "
+    "and AWS_REGION in the environment.\n"
+    "bootstrap.servers={servers}\n"
+    "security.protocol=SASL_SSL\n"
+    "ssl.truststore.type=PEM\n"
+    "ssl.truststore.location={property}\n"
+    "sasl.mechanism=AWS_MSK_IAM\n"
+    "sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;\n"
+    "sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler\n";
 
 constexpr std::string_view librdkafka_iam_template =
     R"(# librdkafka cannot sign by itself, so kcat cannot log in: a program hands it the token of AWS's signer
@@ -74,19 +74,19 @@ config = {{
 )";
 
 constexpr std::string_view kafkajs_iam_template =
-    R"(// npm install aws-msk-iam-sasl-signer-js; const {{ Kafka }} = require('kafkajs'); new Kafka(require('./kafka.js'))
-const {{ readFileSync }} = require('node:fs')
-const {{ generateAuthToken }} = require('aws-msk-iam-sasl-signer-js')
-
-module.exports = {{
-  brokers: "{servers}".split(','),
-  ssl: {{ ca: readFileSync({quoted}) }},
-  sasl: {{
-    mechanism: 'oauthbearer',
-    oauthBearerProvider: async () => ({{ value: (await generateAuthToken({{ region: process.env.AWS_REGION ?? 'us-east-1' }})).token }}),
-  }},
-}}
-)";
+    "// npm install aws-msk-iam-sasl-signer-js; const {{ Kafka }} = require('kafkajs'); "
+    "new Kafka(require('./kafka.js'))\n"
+    "const {{ readFileSync }} = require('node:fs')\n"
+    "const {{ generateAuthToken }} = require('aws-msk-iam-sasl-signer-js')\n\n"
+    "module.exports = {{\n"
+    "  brokers: \"{servers}\".split(','),\n"
+    "  ssl: {{ ca: readFileSync({quoted}) }},\n"
+    "  sasl: {{\n"
+    "    mechanism: 'oauthbearer',\n"
+    "    oauthBearerProvider: async () => "
+    "({{ value: (await generateAuthToken({{ region: process.env.AWS_REGION ?? 'us-east-1' }})).token }}),\n"
+    "  }},\n"
+    "}}\n";
 
 constexpr std::string_view go_iam_template = R"(package main
 

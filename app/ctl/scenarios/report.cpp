@@ -13,19 +13,28 @@ namespace ctl {
 
 namespace {
 
-constexpr const char* report_style = R"css(
-:root { color-scheme: light dark; --line: #8884; --passed: #187a3c; --failed: #c62828; --invalid: #9a5b00; --input: #1565c0; }
-@media (prefers-color-scheme: dark) { :root { --passed: #5fd38a; --failed: #ff8a80; --invalid: #ffc266; --input: #7ab8ff; } }
-body { font: 15px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
-h2 { margin-top: 2rem; } aside > * { margin: .5rem 0; } pre { font-size: 13px; } time { white-space: nowrap; } nav a { margin-right: 1rem; white-space: nowrap; }
-table { border-collapse: collapse; width: 100%; } td { border-top: 1px solid var(--line); padding: .3rem .5rem; vertical-align: top; }
-td:first-child { width: 4.5rem; white-space: nowrap; } td, pre, p { white-space: pre-wrap; }
-aside { border-left: 4px solid var(--failed); background: #8881; padding: .1rem 1rem; margin: 1rem 0; }
-.passed, .output { color: var(--passed); } .failed, .fault { color: var(--failed); } .invalid, .lag { color: var(--invalid); }
-.input { color: var(--input); } .skipped { color: GrayText; }
-svg { width: 100%; font-size: 12px; fill: currentColor; } line { stroke: var(--line); }
-polyline { fill: none; stroke: currentColor; stroke-width: 1.5; }
-)css";
+constexpr const char* report_style =
+    "\n"
+    ":root { "
+    "color-scheme: light dark; --line: #8884; --passed: #187a3c; --failed: #c62828; --invalid: #9a5b00; "
+    "--input: #1565c0; }\n"
+    "@media (prefers-color-scheme: dark) { :root { "
+    "--passed: #5fd38a; --failed: #ff8a80; --invalid: #ffc266; --input: #7ab8ff; } }\n"
+    "body { "
+    "font: 15px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; "
+    "overflow-wrap: anywhere; }\n"
+    "h2 { margin-top: 2rem; } aside > * { margin: .5rem 0; } pre { font-size: 13px; } "
+    "time { white-space: nowrap; } nav a { margin-right: 1rem; white-space: nowrap; }\n"
+    "table { border-collapse: collapse; width: 100%; } "
+    "td { border-top: 1px solid var(--line); padding: .3rem .5rem; vertical-align: top; }\n"
+    "td:first-child { width: 4.5rem; white-space: nowrap; } td, pre, p { white-space: pre-wrap; }\n"
+    "aside { "
+    "border-left: 4px solid var(--failed); background: #8881; padding: .1rem 1rem; margin: 1rem 0; }\n"
+    ".passed, .output { color: var(--passed); } .failed, .fault { color: var(--failed); } "
+    ".invalid, .lag { color: var(--invalid); }\n"
+    ".input { color: var(--input); } .skipped { color: GrayText; }\n"
+    "svg { width: 100%; font-size: 12px; fill: currentColor; } line { stroke: var(--line); }\n"
+    "polyline { fill: none; stroke: currentColor; stroke-width: 1.5; }\n";
 
 /// Escapes for XML and HTML, and replaces what XML 1.0 forbids.
 std::string markup(std::string_view text) {

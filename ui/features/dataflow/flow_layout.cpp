@@ -51,9 +51,9 @@ std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
 }
 
 QByteArray dotSource(const FlowComponent& part) {
-    QString text =
-        u"digraph { rankdir=LR; nslimit=8; ranksep=%1; nodesep=%2; "
-        "node [shape=box, label=\"\", fixedsize=true, width=%3, height=%4]; edge [dir=none, tailport=e, headport=w];\n"_s;
+    QString text = u"digraph { rankdir=LR; nslimit=8; ranksep=%1; nodesep=%2; "
+                   "node [shape=box, label=\"\", fixedsize=true, width=%3, height=%4]; "
+                   "edge [dir=none, tailport=e, headport=w];\n"_s;
     for (const qreal length :
          {flow_column_gap, flow_row_gap, flow_node_size.width(), flow_node_size.height()})
         text = text.arg(length / points_per_inch);

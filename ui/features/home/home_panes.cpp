@@ -49,8 +49,8 @@ void addHomePanes(PaneRegistry& registry) {
                 if (cluster->isExternal()) return openExternalClientConfig(*cluster, window);
                 openDialog(*cluster, new ConnectDialog(*cluster, window));
             },
-        .keywords =
-            u"bootstrap, bootstrap.servers, bootstrap servers, connect, address, endpoint, client.properties"_s});
+        .keywords = u"bootstrap, bootstrap.servers, bootstrap servers, "
+                    u"connect, address, endpoint, client.properties"_s});
     registry.add(defaultPortAction());
 }
 

@@ -16,7 +16,8 @@ namespace {
 
 constexpr auto defaultPolicyName = "kafka";
 constexpr auto accountTrustPolicy =
-    R"({"Statement": [{"Effect": "Allow", "Principal": {"AWS": "000000000000"}, "Action": "sts:AssumeRole"}]})";
+    R"({"Statement": [{"Effect": "Allow", "Principal": {"AWS": "000000000000"}, )"
+    R"("Action": "sts:AssumeRole"}]})";
 
 Choice::Items policyTemplateItems() {
     return {{IdentitiesPage::tr("Producer"), u"producer"_s},
@@ -315,11 +316,14 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
                         window());
     auto* profile = new CopyField(tr("the profile"), CopyField::Lines::many, dialog);
     profile->setObjectName(u"profile"_s);
-    profile->setText(
-        u"[profile riparium-%1]\nregion = %2\n%3aws_access_key_id = %4\naws_secret_access_key = %5\naws_session_token = %6\n"_s
-            .arg(name, region(), endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
-                 qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
-                 qt(*credentials.session_token)));
+    profile->setText(u"[profile riparium-%1]\nregion = %2\n"
+                     u"%3aws_access_key_id = %4\n"
+                     u"aws_secret_access_key = %5\n"
+                     u"aws_session_token = %6\n"_s.arg(
+                         name, region(),
+                         endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
+                         qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
+                         qt(*credentials.session_token)));
     dialog->body().addWidget(profile);
     if (endpoint_.isEmpty())
         dialog->addText(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "

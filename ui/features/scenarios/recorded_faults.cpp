@@ -159,9 +159,8 @@ private:
             const auto line = 2 + std::ranges::count_if(active_, [&](const auto& it) {
                                   return it.second == fault.kind && it.first < fault.key;
                               });
-            steps_
-                << u"shell: ripariumctl fault-rule remove $(ripariumctl fault-rule list | awk 'NR == %1 {print $1}')"_s
-                       .arg(line);
+            steps_ << u"shell: ripariumctl fault-rule remove "
+                      u"$(ripariumctl fault-rule list | awk 'NR == %1 {print $1}')"_s.arg(line);
         } else if (const QString step = runStep(faultCommands(fault).lift); !steps_.endsWith(step)) {
             steps_ << step;
         }

@@ -21,8 +21,9 @@ protected:
     void highlightBlock(const QString& text) override {
         static const QRegularExpression token(
             uR"re((//.*|/\*.*?\*/)|(/\*.*)|("(?:[^"\\]|\\.)*+"(?=\s*:))|("(?:[^"\\]|\\.)*+"?)|)re"
-            uR"re((-?\b\d[\w.]*|\b(?:true|false|null)\b)|\b(syntax|edition|package|import|option|message|enum|)re"
-            uR"re(oneof|map|repeated|optional|required|reserved|extend|service|rpc|returns|string|bytes|bool|)re"
+            uR"re((-?\b\d[\w.]*|\b(?:true|false|null)\b)|)re"
+            uR"re(\b(syntax|edition|package|import|option|message|enum|oneof|map|)re"
+            uR"re(repeated|optional|required|reserved|extend|service|rpc|returns|string|bytes|bool|)re"
             uR"re(float|double|(?:[su]?int|s?fixed)(?:32|64))\b)re"_s);
         constexpr int open_comment = 2; // The capture group, and the state of a line that ends in a comment.
         constexpr int max_highlighted_length = 2000;

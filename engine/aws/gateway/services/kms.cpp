@@ -148,7 +148,8 @@ aws::kms::CancelKeyDeletion::Response cancel_key_deletion(Call& call, const aws:
 aws::kms::GetKeyPolicy::Response get_key_policy(Call& call, const aws::kms::GetKeyPolicy& in) {
     constexpr const char* default_policy =
         R"({"Version":"2012-10-17","Id":"key-default-1","Statement":[{"Sid":"Enable IAM User Permissions",)"
-        R"("Effect":"Allow","Principal":{"AWS":"arn:aws:iam::000000000000:root"},"Action":"kms:*","Resource":"*"}]})";
+        R"("Effect":"Allow","Principal":{"AWS":"arn:aws:iam::000000000000:root"},"Action":"kms:*",)"
+        R"("Resource":"*"}]})";
     const std::string& policy = kms_key_of(call, in.key_id).policy;
     return {.policy = policy.empty() ? default_policy : policy, .policy_name = "default"};
 }

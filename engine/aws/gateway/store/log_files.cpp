@@ -29,7 +29,7 @@ std::map<std::string, LogStream> LogFiles::streams() const {
 base::Result<> LogFiles::save(const std::map<std::string, LogStream>& streams) {
     if (const auto made = disk_.make_folder(folder_); !made) return made;
     return platform::replace_file(disk_, folder_ / streams_file,
-                                 base::as_bytes(base::json_text(base::to_json(streams))), false);
+                                  base::as_bytes(base::json_text(base::to_json(streams))), false);
 }
 
 base::Result<> LogFiles::create_stream(const std::string& name, base::TimestampMs now) {
@@ -81,7 +81,8 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
         if (const auto removed = disk_.remove(folder_ / stored[i].file.name); !removed) return removed;
         total -= stored[i].file.size;
     }
-    const auto file = disk_.open(folder_ / fmt::format("{:010}.log", last.number), platform::OpenMode::create);
+    const auto file =
+        disk_.open(folder_ / fmt::format("{:010}.log", last.number), platform::OpenMode::create);
     if (!file) return file.error();
     const base::Bytes parts[] = {base::as_bytes(text)};
     const auto written = (*file)->pwritev(parts, last.file.size);

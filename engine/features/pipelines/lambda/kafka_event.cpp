@@ -119,8 +119,8 @@ base::Result<std::vector<bool>> parse_batch_item_failures(std::string_view respo
                                              base::number_at(item.get_object(), "itemIdentifier.offset", -1)})
                              : indexes.end();
         if (found == indexes.end())
-            return invalid_batch_response(
-                R"(each itemIdentifier must name a record of the batch, as in {"partition":"orders-0","offset":7})");
+            return invalid_batch_response(R"(each itemIdentifier must name a record of the batch, )"
+                                          R"(as in {"partition":"orders-0","offset":7})");
         failed[found->second] = true;
     }
     return failed;

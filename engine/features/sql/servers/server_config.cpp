@@ -47,8 +47,9 @@ Settings server_properties(const ServerConfig& config, const ServerPlacement& pl
     return all;
 }
 
-platform::CommandLine server_command(const ServerConfig& config, const components::JavaInstallation& installation,
-                                 const std::filesystem::path& folder, const std::string& sharing_option) {
+platform::CommandLine server_command(const ServerConfig& config,
+                                     const components::JavaInstallation& installation,
+                                     const std::filesystem::path& folder, const std::string& sharing_option) {
     platform::CommandLine command = components::server_jvm(
         installation.java.executable,
         {"-Xmx1g", "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40", sharing_option,

@@ -57,7 +57,8 @@ Settings server_properties(const ServerConfig& config, const ServerPlacement& pl
                            const std::filesystem::path& folder);
 /// The server reads its properties from standard input, so that no credentials are written to disk.
 /// `sharing_option` is the JVM's option for class data sharing.
-platform::CommandLine server_command(const ServerConfig& config, const components::JavaInstallation& installation,
-                                 const std::filesystem::path& folder, const std::string& sharing_option);
+platform::CommandLine server_command(const ServerConfig& config,
+                                     const components::JavaInstallation& installation,
+                                     const std::filesystem::path& folder, const std::string& sharing_option);
 
 } // namespace sql

@@ -6,7 +6,8 @@
 
 namespace sql {
 
-ServerProcess::ServerProcess(ServerConfig config, ServerPlacement placement, const platform::CommandLine& command)
+ServerProcess::ServerProcess(ServerConfig config, ServerPlacement placement,
+                             const platform::CommandLine& command)
     : config_(std::move(config)), placement_(std::move(placement)), supervisor_(program(command)) {
     for (const std::string& secret : config_.secrets)
         if (!base::may_be_ordinary_word(secret)) base::register_secret(secret);

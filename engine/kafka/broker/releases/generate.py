@@ -39,9 +39,9 @@ def rows(jars):
     for version, jar in sorted((re.search(r'(\d)\.(\d)\.\d+\.jar$', jar).groups(), jar) for jar in jars):
         release = 100 * int(version[0]) + int(version[1])
         if release < 400:
-            yield f'    {{{release}, false, "{max_versions(jar, "zkBroker")}"}},\n'
+            yield f'{{{release}, false, "{max_versions(jar, "zkBroker")}"}},\n'
         if release >= 307:  # Amazon MSK offers KRaft since 3.7.
-            yield f'    {{{release}, true,  "{max_versions(jar, "broker")}"}},\n'
+            yield f'{{{release}, true,  "{max_versions(jar, "broker")}"}},\n'
 
 
 pathlib.Path(__file__).with_name('api_history.cpp').write_text(f'''\
@@ -52,7 +52,7 @@ namespace broker {{
 
 // clang-format off
 constexpr ReleaseApis release_apis[] = {{
-    // API key:   {"".join(f"{key:<10}" for key in range(0, 100, 10)).rstrip()}
+// API key:   {"".join(f"{key:<10}" for key in range(0, 100, 10)).rstrip()}
 {"".join(rows(sys.argv[1:]))}}};
 // clang-format on
 

@@ -56,14 +56,14 @@ public:
         return underlying_.injected_latency(folder);
     }
     base::Result<std::shared_ptr<platform::File>> open(const std::filesystem::path& path,
-                                                      platform::OpenMode mode) override;
+                                                       platform::OpenMode mode) override;
     bool near_open_file_limit() override { return underlying_.near_open_file_limit(); }
     bool exists(const std::filesystem::path& path) override { return underlying_.exists(path); }
     base::Result<std::vector<platform::DirectoryEntry>> list(const std::filesystem::path& folder) override {
         return list_with_sizes(folder, {});
     }
     base::Result<std::vector<platform::DirectoryEntry>> list_with_sizes(const std::filesystem::path& folder,
-                                                                       std::string_view suffix) override;
+                                                                        std::string_view suffix) override;
     base::Result<> make_folder(const std::filesystem::path& folder) override {
         return underlying_.make_folder(folder);
     }
@@ -74,7 +74,9 @@ public:
     base::Result<> sync_folder(const std::filesystem::path& folder) override {
         return underlying_.sync_folder(folder);
     }
-    base::Result<> sync_all(const std::filesystem::path& folder) override { return underlying_.sync_all(folder); }
+    base::Result<> sync_all(const std::filesystem::path& folder) override {
+        return underlying_.sync_all(folder);
+    }
     base::Result<platform::Space> space(const std::filesystem::path& folder) override {
         return underlying_.space(folder);
     }

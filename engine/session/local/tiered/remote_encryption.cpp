@@ -77,7 +77,8 @@ bool is_below_log_start(OfflineLogs& logs, const metadata::TopicInfo& topic,
 
 /// Compares the listing with the remote log metadata on `disk`. A rewrite would skip a missing object, whose
 /// backup would then need a key that is gone.
-Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& disk, const fs::path& data_dir) {
+Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& disk,
+                                const fs::path& data_dir) {
     if (!listing.raw) return {};
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     OfflineLogs logs(disk, data_dir);
