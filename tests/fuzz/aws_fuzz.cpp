@@ -22,7 +22,8 @@ const gateway::Shape& every_type() {
     static const gateway::Shape shape = *gateway::parse_structure(*base::parse_object(R"({
         "Name": {"type": "string", "min": 1, "max": 64}, "Id": {"type": "string", "pattern": "[a-z]+"},
         "Size": {"type": "integer", "min": 1, "max": 100}, "On": {"type": "boolean"},
-        "Ratio": {"type": "double", "min": 0}, "At": {"type": "timestamp"}, "Data": {"type": "blob", "max": 9},
+        "Ratio": {"type": "double", "min": 0}, "At": {"type": "timestamp"},
+        "Data": {"type": "blob", "max": 9},
         "Tags": {"type": "map", "item": {"type": "string"}},
         "Mode": {"type": "string", "enum": ["LOCAL", "TIERED"]},
         "Ids": {"type": "list", "item": {"type": "string"}},

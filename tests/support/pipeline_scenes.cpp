@@ -13,21 +13,26 @@ namespace {
 
 /// %1 is the cluster's ARN, and %2 the time of the next flush.
 constexpr const char* sample_pipelines_json = R"({"pipelines": [
-{"kind": "mapping", "id": "6d1f", "arn": "arn:mapping", "region": "eu-west-1", "state": "Enabled", "source": "%1",
+{"kind": "mapping", "id": "6d1f", "arn": "arn:mapping", "region": "eu-west-1", "state": "Enabled",
+ "source": "%1",
  "topics": ["orders"], "group": "6d1f", "target": "arn:aws:lambda:eu-west-1:000000000000:function:billing",
  "lag": 1204, "deliveredRecords": 8204113, "failedRecords": 2,
  "problem": "The function failed: KeyError.", "fix": "Inspect the batch, fix the function and replay it.",
- "batches": [{"id": 1, "time": 1790000000000, "durationMs": 12, "records": 25, "bytes": 4100, "offsets": "orders-0: 17-41"},
+ "batches": [{"id": 1, "time": 1790000000000, "durationMs": 12, "records": 25, "bytes": 4100,
+              "offsets": "orders-0: 17-41"},
              {"id": 2, "time": 1790000001000, "durationMs": 9, "records": 2, "bytes": 330, "attempts": 4,
               "offsets": "orders-0: 42-43", "error": "KeyError: 'amount'", "canReplay": true}],
  "log": [{"time": 1790000001000, "text": "KeyError: 'amount'"}]},
-{"kind": "firehose", "id": "archive", "arn": "arn:stream", "region": "eu-west-1", "state": "ACTIVE", "source": "%1",
+{"kind": "firehose", "id": "archive", "arn": "arn:stream", "region": "eu-west-1", "state": "ACTIVE",
+ "source": "%1",
  "topics": ["clicks"], "target": "s3://archive/clicks/", "lag": 310, "deliveredRecords": 1172016,
  "bufferedBytes": 1258291, "nextFlush": %2,
- "batches": [{"id": 1, "time": 1790000000000, "durationMs": 31, "records": 5200, "bytes": 48211, "offsets": "clicks-0: 0-5199",
+ "batches": [{"id": 1, "time": 1790000000000, "durationMs": 31, "records": 5200, "bytes": 48211,
+              "offsets": "clicks-0: 0-5199",
               "bucket": "archive", "key": "clicks/archive-1-2026-09-21-10-00-00.gz"}]},
 {"kind": "mapping", "id": "77aa", "arn": "arn:other", "state": "Enabled", "source": "arn:cluster/staging/2",
- "target": "arn:aws:lambda:eu-west-1:000000000000:function:other", "problem": "It belongs to another cluster."}]})";
+ "target": "arn:aws:lambda:eu-west-1:000000000000:function:other",
+ "problem": "It belongs to another cluster."}]})";
 
 constexpr const char* running_emulator_json =
     R"({"process": {"state": "RUNNING", "pid": 4242, "memoryBytes": 88080384, "cpuCores": 0.02}})";

@@ -198,9 +198,8 @@ private slots:
         for (const api::Command& command : f.session().commands())
             if (const auto* it = command.get_if<api::AddAcls>())
                 for (const api::Acl& acl : it->acls) added << ui::aclText(acl);
-        QCOMPARE(
-            added.join(u'|'),
-            u"carol may write to topic payments|carol may describe topic payments|carol may read topic payments|carol may read as group carol"_s);
+        QCOMPARE(added.join(u'|'), u"carol may write to topic payments|carol may describe topic payments|"
+                                   u"carol may read topic payments|carol may read as group carol"_s);
     }
     void a_user_whose_acls_are_refused_is_reported_as_added() {
         SecurityPageFixture rig;

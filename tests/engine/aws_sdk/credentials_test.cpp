@@ -112,8 +112,8 @@ private slots:
         const auto run = [](const std::string& command) {
             return aws_sdk::run_credential_process(command, {});
         };
-        const auto valid = run(
-            R"(echo '{"Version":1,"AccessKeyId":"K","SecretAccessKey":"s","Expiration":"1970-01-01T00:00:01Z"}')");
+        const auto valid = run(R"(echo '{"Version":1,"AccessKeyId":"K","SecretAccessKey":"s",)"
+                               R"("Expiration":"1970-01-01T00:00:01Z"}')");
         QCOMPARE(key_of(valid), u"K");
         QCOMPARE(valid->expires_ms.value_or(0), 1000);
         QCOMPARE(key_of(run("echo secret; echo log in first >&2; exit 3")),

@@ -21,15 +21,29 @@ http::Response msk_response(const http::Request& request) {
             200, R"({"clusterInfoList":[{"clusterName":"a-new","state":"CREATING","clusterType":"SERVERLESS"},
                             {"clusterName":"z-hidden","clusterArn":"hidden","state":"ACTIVE"}]})");
     if (request.target.starts_with("/api/v2/clusters"))
-        return json(
-            200,
-            R"({"nextToken":"a+b","clusterInfoList":[{"clusterName":"orders","clusterArn":"arn:orders","state":"ACTIVE",
-                            "provisioned":{"openMonitoring":{"prometheus":{"jmxExporter":{"enabledInBroker":true}}}}}]})");
+        return json(200,
+                    R"({
+            "nextToken": "a+b",
+            "clusterInfoList": [
+                {
+                    "clusterName": "orders",
+                    "clusterArn": "arn:orders",
+                    "state": "ACTIVE",
+                    "provisioned": {
+                        "openMonitoring": {"prometheus": {"jmxExporter": {"enabledInBroker": true}}}
+                    }
+                }
+            ]
+        })");
     if (request.target != "/v1/clusters/arn%3Aorders/bootstrap-brokers") return json(403, "{}");
-    return json(
-        200,
-        R"({"bootstrapBrokerString":"b:9092","bootstrapBrokerStringTls":"b:9094","bootstrapBrokerStringSaslScram":"b:9096",
-                        "bootstrapBrokerStringSaslIam":"b:9098","bootstrapBrokerStringPublicSaslIam":"b:9198"})");
+    return json(200,
+                R"({
+            "bootstrapBrokerString": "b:9092",
+            "bootstrapBrokerStringTls": "b:9094",
+            "bootstrapBrokerStringSaslScram": "b:9096",
+            "bootstrapBrokerStringSaslIam": "b:9098",
+            "bootstrapBrokerStringPublicSaslIam": "b:9198"
+        })");
 }
 
 } // namespace

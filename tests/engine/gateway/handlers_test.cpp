@@ -39,7 +39,8 @@ public:
             "kafka", "CreateClusterV2",
             fmt::format(
                 R"({{"clusterName": "{}", "provisioned": {{"kafkaVersion": "3.6.0", "numberOfBrokerNodes": 2,
-                        "brokerNodeGroupInfo": {{"instanceType": "kafka.m5.large", "clientSubnets": ["subnet-a", "subnet-b"]}},
+                        "brokerNodeGroupInfo": {{"instanceType": "kafka.m5.large",
+                                                 "clientSubnets": ["subnet-a", "subnet-b"]}},
                         {}}}}})",
                 name, members));
     }

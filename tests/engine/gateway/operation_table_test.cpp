@@ -16,8 +16,13 @@ void empty_handler(gateway::Call&, const GetThing&) {}
 
 /// Compares rows with a model that has only the operation GetThing.
 QString table_errors(std::vector<Operation> rows) {
-    const auto model = gateway::ServiceModel::parse(R"({"service": "things", "protocols": ["rest-json"],
-        "operations": {"GetThing": {"route": "GET /{clusterArn}", "members": {"clusterArn": {"type": "string"}}}}})");
+    const auto model = gateway::ServiceModel::parse(R"({
+        "service": "things",
+        "protocols": ["rest-json"],
+        "operations": {
+            "GetThing": {"route": "GET /{clusterArn}", "members": {"clusterArn": {"type": "string"}}}
+        }
+    })");
     QStringList errors;
     for (const std::string& error :
          gateway::declaration_errors({"things", "Invalid", std::move(rows)}, *model))

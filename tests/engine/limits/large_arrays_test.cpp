@@ -48,25 +48,51 @@ const std::set<std::string_view> apis_with_large_rows{"Metadata",          "Offs
 /// "@n" is a new number in each request, and "@batch" is a record batch.
 // clang-format off
 constexpr Sample deeper_samples[] = {
-    {0, {3, 12}, R"({"acks":-1,"timeoutMs":60000,"topicData":[{"name":"orders","partitionData":[{"index":0,"records":"@batch"}]}]})"},
-    {0, {13, 13}, R"({"acks":1,"timeoutMs":60000,"topicData":[{"topicId":"@id","partitionData":[{"index":0,"records":"@batch"}]}]})"},
-    {2, {1, 11}, R"({"replicaId":-1,"topics":[{"name":"orders","partitions":[{"partitionIndex":0,"timestamp":1}]}]})"},
+    {0, {3, 12},
+     R"({"acks":-1,"timeoutMs":60000,)"
+     R"("topicData":[{"name":"orders","partitionData":[{"index":0,"records":"@batch"}]}]})"},
+    {0, {13, 13},
+     R"({"acks":1,"timeoutMs":60000,)"
+     R"("topicData":[{"topicId":"@id","partitionData":[{"index":0,"records":"@batch"}]}]})"},
+    {2, {1, 11},
+     R"({"replicaId":-1,"topics":[{"name":"orders","partitions":[{"partitionIndex":0,"timestamp":1}]}]})"},
     {8, {2, 9}, R"({"groupId":"g@n","topics":[{"name":"orders","partitions":[{"partitionIndex":0}]}]})"},
     {8, {10, 10}, R"({"groupId":"g@n","topics":[{"topicId":"@id","partitions":[{"partitionIndex":0}]}]})"},
-    {11, {0, 3}, R"({"groupId":"g@n","sessionTimeoutMs":600000,"protocolType":"consumer","protocols":[{"name":"range"}]})"},
-    {19, {2, 7}, R"({"topics":[{"name":"new","numPartitions":1,"replicationFactor":1,"configs":[{"name":"retention.ms","value":"1"}]}],"validateOnly":true})"},
-    {19, {2, 7}, R"({"topics":[{"name":"new","numPartitions":-1,"replicationFactor":-1,"assignments":[{"partitionIndex":0,"brokerIds":[1]}]}],"validateOnly":true})"},
+    {11, {0, 3},
+     R"({"groupId":"g@n","sessionTimeoutMs":600000,"protocolType":"consumer",)"
+     R"("protocols":[{"name":"range"}]})"},
+    {19, {2, 7},
+     R"({"topics":[{"name":"new","numPartitions":1,"replicationFactor":1,)"
+     R"("configs":[{"name":"retention.ms","value":"1"}]}],"validateOnly":true})"},
+    {19, {2, 7},
+     R"({"topics":[{"name":"new","numPartitions":-1,"replicationFactor":-1,)"
+     R"("assignments":[{"partitionIndex":0,"brokerIds":[1]}]}],"validateOnly":true})"},
     {27, {1, 2}, R"({"markers":[{"producerId":7,"topics":[{"name":"orders","partitionIndexes":[0]}]}]})"},
-    {30, {1, 3}, R"({"creations":[{"resourceType":2,"resourceName":"acl@n-","resourcePatternType":3,"principal":"User:a","host":"*","operation":3,"permissionType":3}]})"},
-    {31, {1, 3}, R"({"filters":[{"resourceTypeFilter":1,"resourceNameFilter":null,"patternTypeFilter":1,"principalFilter":"User:b","hostFilter":null,"operation":1,"permissionType":1}]})"},
-    {33, {0, 2}, R"({"resources":[{"resourceType":2,"resourceName":"orders","configs":[{"name":"retention.ms","value":"1"}]}],"validateOnly":true})"},
-    {44, {0, 1}, R"({"resources":[{"resourceType":32,"resourceName":"billing","configs":[{"name":"consumer.session.timeout.ms","value":"50000"}]}],"validateOnly":true})"},
+    {30, {1, 3},
+     R"({"creations":[{"resourceType":2,"resourceName":"acl@n-","resourcePatternType":3,)"
+     R"("principal":"User:a","host":"*","operation":3,"permissionType":3}]})"},
+    {31, {1, 3},
+     R"({"filters":[{"resourceTypeFilter":1,"resourceNameFilter":null,"patternTypeFilter":1,)"
+     R"("principalFilter":"User:b","hostFilter":null,"operation":1,"permissionType":1}]})"},
+    {33, {0, 2},
+     R"({"resources":[{"resourceType":2,"resourceName":"orders",)"
+     R"("configs":[{"name":"retention.ms","value":"1"}]}],"validateOnly":true})"},
+    {44, {0, 1},
+     R"({"resources":[{"resourceType":32,"resourceName":"billing",)"
+     R"("configs":[{"name":"consumer.session.timeout.ms","value":"50000"}]}],"validateOnly":true})"},
     {45, {0, 1}, R"({"topics":[{"name":"orders","partitions":[{"partitionIndex":0,"replicas":[1]}]}]})"},
     {46, {0, 0}, R"({"topics":[{"name":"orders","partitionIndexes":[0]}]})"},
-    {49, {0, 1}, R"({"entries":[{"entity":[{"entityType":"user","entityName":"a"}],"ops":[{"key":"producer_byte_rate","value":1000}]}],"validateOnly":true})"},
-    {68, {0, 1}, R"({"groupId":"g@n","memberId":"m","memberEpoch":0,"rebalanceTimeoutMs":1000,"subscribedTopicNames":["other"],"topicPartitions":[]})"},
+    {49, {0, 1},
+     R"({"entries":[{"entity":[{"entityType":"user","entityName":"a"}],)"
+     R"("ops":[{"key":"producer_byte_rate","value":1000}]}],"validateOnly":true})"},
+    {68, {0, 1},
+     R"({"groupId":"g@n","memberId":"m","memberEpoch":0,"rebalanceTimeoutMs":1000,)"
+     R"("subscribedTopicNames":["other"],"topicPartitions":[]})"},
     {76, {1, 1}, R"({"groupId":"g@n","memberId":"m","memberEpoch":0,"subscribedTopicNames":["other"]})"},
-    {88, {0, 0}, R"({"groupId":"g@n","memberId":"m","memberEpoch":0,"rebalanceTimeoutMs":1000,"activeTasks":[],"standbyTasks":[],"warmupTasks":[],"topology":{"subtopologies":[{"subtopologyId":"0","sourceTopics":["other"]}]}})"},
+    {88, {0, 0},
+     R"({"groupId":"g@n","memberId":"m","memberEpoch":0,"rebalanceTimeoutMs":1000,"activeTasks":[],)"
+     R"("standbyTasks":[],"warmupTasks":[],)"
+     R"("topology":{"subtopologies":[{"subtopologyId":"0","sourceTopics":["other"]}]}})"},
 };
 // clang-format on
 

@@ -112,8 +112,9 @@ private slots:
     }
 
     void an_account_gives_its_endpoint_region_and_root_key() {
-        auto variables = kafka_connect::account_environment(*base::parse_object(
-            R"({"arn": "arn:aws:kafka:eu-west-1:1:x", "endpoint": "URL", "iam": {"root": {"keys": {"K": "s"}}}})"));
+        auto variables = kafka_connect::account_environment(
+            *base::parse_object(R"({"arn": "arn:aws:kafka:eu-west-1:1:x", "endpoint": "URL", )"
+                                R"("iam": {"root": {"keys": {"K": "s"}}}})"));
         QCOMPARE(variables["AWS_REGION"], "eu-west-1");
         QCOMPARE(variables["AWS_ENDPOINT_URL"], "URL");
         QCOMPARE(variables["AWS_SECRET_ACCESS_KEY"], "s");

@@ -31,7 +31,8 @@ Resources:
   T: {Type: "AWS::MSK::Topic", Properties: {TopicName: wide, ReplicationFactor: 4}}
   C:
     Type: AWS::MSK::Cluster
-    Properties: {ClusterName: !Sub "${Env}-shop", Tags: {t: !Sub "a${!b}"}, ConfigurationInfo: {Arn: !GetAtt B.Arn}}
+    Properties: {ClusterName: !Sub "${Env}-shop", Tags: {t: !Sub "a${!b}"}, )"
+                                                             R"(ConfigurationInfo: {Arn: !GetAtt B.Arn}}
 )";
 
 constexpr std::string_view with_variables = R"(

@@ -71,7 +71,8 @@ private slots:
     void exported_records_can_be_imported() {
         const auto record = serde::parse_json_record(
             R"({"partition":3,"offset":7,"timestamp":1700000000007,"keyBase64":"/w==","value":null,)"
-            R"("headers":[{"key":"a","value":"b"},{"key":"c","valueBase64":"AA=="},{"key":"d","value":null}]})");
+            R"("headers":[{"key":"a","value":"b"},{"key":"c","valueBase64":"AA=="},)"
+            R"({"key":"d","value":null}]})");
         QVERIFY(record);
         QCOMPARE(record->partition.value_or(-1), 3);
         QCOMPARE(record->timestamp_ms.value_or(-1), std::int64_t{1'700'000'000'007});

@@ -231,9 +231,10 @@ private slots:
             {900'000, api::MaintenanceChanged{api::MaintenanceStep::started, {}}},
             {920'000, api::MaintenanceChanged{api::MaintenanceStep::finished, {}}},
             {921'000, api::FaultStarted{first}}};
-        QCOMPARE(
-            ui::recordedFaultSteps(events, *api::preset("ha"), 0, 925'000).join(u'|').remove(u'"'),
-            u"run: az cut b|wait: 2.5s|run: power-loss --yes|wait: 40s|run: az heal b|wait: 1s|run: heal|wait: 30s|{run: maintenance, timeout: 30min}|wait: 1s|run: power-loss --yes a|wait: 4s|run: heal"_s);
+        QCOMPARE(ui::recordedFaultSteps(events, *api::preset("ha"), 0, 925'000).join(u'|').remove(u'"'),
+                 u"run: az cut b|wait: 2.5s|run: power-loss --yes|wait: 40s|"
+                 u"run: az heal b|wait: 1s|run: heal|wait: 30s|"
+                 u"{run: maintenance, timeout: 30min}|wait: 1s|run: power-loss --yes a|wait: 4s|run: heal"_s);
         VERIFY_STARTS_WITH(ui::recordedScenario(u"version: 1\nusers:\n  - name: a\nacls: []\n"_s, {}, {}),
                            "version: 1\nacls: []\nsteps:"_L1);
     }

@@ -19,7 +19,8 @@ class InstallerTest : public QObject {
 private slots:
     /// Writes the wheels `one` and `two`, and makes their folder pip's only source.
     void initTestCase() {
-        const char* const script = R"py(
+        const char* const script =
+            R"py(
 import hashlib, zipfile
 for name in ('one', 'two'):
     with zipfile.ZipFile(f'{name}-1-py3-none-any.whl', 'w') as wheel:
@@ -27,7 +28,8 @@ for name in ('one', 'two'):
         wheel.writestr(f'{name}-1.dist-info/METADATA', f'Metadata-Version: 2.1\nName: {name}\nVersion: 1\n')
         wheel.writestr(f'{name}-1.dist-info/WHEEL', 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\n')
         wheel.writestr(f'{name}-1.dist-info/RECORD', '')
-    print(f'{name}==1 --hash=sha256:' + hashlib.sha256(open(wheel.filename, 'rb').read()).hexdigest(), '# 500')
+    print(f'{name}==1 --hash=sha256:' + )py"
+            R"py(hashlib.sha256(open(wheel.filename, 'rb').read()).hexdigest(), '# 500')
 )py";
         requirements_ = components::run_process({{"python3", "-"}, platform::current_environment(), index_},
                                                 script, std::chrono::minutes(1), 4096, {})

@@ -122,7 +122,8 @@ private slots:
             {R"("DataFormatConversionConfiguration": {})", "format conversion"},
             {R"("S3BackupMode": "Enabled")", "S3BackupConfiguration"},
             {R"("ProcessingConfiguration": {"Enabled": true, "Processors": [{"Type": "Lambda", "Parameters": [
-                {"ParameterName": "LambdaArn", "ParameterValue": "arn:aws:lambda:r:0:x:other:function:f"}]}]})",
+                {"ParameterName": "LambdaArn",
+                 "ParameterValue": "arn:aws:lambda:r:0:x:other:function:f"}]}]})",
              "LambdaArn"},
             {lambda_processor("BufferSizeInMBs", "4"), "BufferSizeInMBs"},
             {lambda_processor("NumberOfRetries", "nan"), "NumberOfRetries"}};

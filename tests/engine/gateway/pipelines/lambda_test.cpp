@@ -66,12 +66,14 @@ private slots:
         const std::vector records{
             encode_record({{"orders", 1}, 5, 99, true, "k", "", {{"h\n", "\x01\xff"}, {"empty", ""}}}),
             encode_record({{"orders", 0}, 7, 98, false, {}, {}, {}})};
-        QCOMPARE(
-            build_event({"arn:x", "b:1"}, records),
-            R"({"eventSource":"aws:kafka","eventSourceArn":"arn:x","bootstrapServers":"b:1","records":{"orders-0":[)"
-            R"({"topic":"orders","partition":0,"offset":7,"timestamp":98,"timestampType":"CREATE_TIME","headers":[]}],)"
-            R"("orders-1":[{"topic":"orders","partition":1,"offset":5,"timestamp":99,"timestampType":"LOG_APPEND_TIME",)"
-            R"("key":"aw==","value":"","headers":[{"h\u000a":[1,-1]},{"empty":[]}]}]}})");
+        QCOMPARE(build_event({"arn:x", "b:1"}, records),
+                 R"({"eventSource":"aws:kafka","eventSourceArn":"arn:x","bootstrapServers":"b:1",)"
+                 R"("records":{"orders-0":[)"
+                 R"({"topic":"orders","partition":0,"offset":7,"timestamp":98,"timestampType":"CREATE_TIME",)"
+                 R"("headers":[]}],)"
+                 R"("orders-1":[{"topic":"orders","partition":1,"offset":5,"timestamp":99,)"
+                 R"("timestampType":"LOG_APPEND_TIME",)"
+                 R"("key":"aw==","value":"","headers":[{"h\u000a":[1,-1]},{"empty":[]}]}]}})");
         QCOMPARE(build_event({{}, "b:1"}, {}),
                  R"({"eventSource":"SelfManagedKafka","bootstrapServers":"b:1","records":{}})");
     }
