@@ -16,8 +16,10 @@ riparium_moc(riparium_ui)
 set_target_properties(riparium_ui PROPERTIES AUTORCC ON)
 riparium_batches(riparium_ui 60 widgets)
 target_include_directories(riparium_ui PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine")
-target_link_libraries(riparium_ui PUBLIC riparium_aws_types riparium_metrics riparium_capture riparium_kafka_connect_api riparium_sql_api riparium_widgets
-                      PRIVATE Qt6::Charts Qt6::Svg)
+target_link_libraries(riparium_ui
+    PUBLIC riparium_aws_types riparium_metrics riparium_capture riparium_kafka_connect_api riparium_sql_api
+           riparium_widgets
+    PRIVATE Qt6::Charts Qt6::Svg)
 
 # The user guide keeps its paths from the repository, so that its relative links also work in the Help window.
 file(GLOB guide CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/guide/*.md" "${CMAKE_SOURCE_DIR}/resources/screenshots/*.png"
@@ -27,8 +29,8 @@ qt_add_resources(riparium_ui "riparium_guide" PREFIX "/docs" BASE "${CMAKE_SOURC
 
 # Name, version and licence of each library, for the About dialog.
 list(JOIN RIPARIUM_ENGINE_LIBRARIES "|" libraries)
-file(CONFIGURE OUTPUT generated/libraries.h CONTENT "#define RIPARIUM_LIBRARIES \"Qt|${Qt6_VERSION}|LGPL-3.0|Qt Charts|${Qt6_VERSION}|GPL-3.0|\
-${libraries}\"\n")
+file(CONFIGURE OUTPUT generated/libraries.h
+     CONTENT "#define RIPARIUM_LIBRARIES \"Qt|${Qt6_VERSION}|LGPL-3.0|Qt Charts|${Qt6_VERSION}|GPL-3.0|${libraries}\"\n")
 target_include_directories(riparium_ui PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")
 
 # English holds the plural forms. `lupdate -I . ui app/ctl/scenarios -ts translations/riparium_vi.ts` brings new strings into a language.

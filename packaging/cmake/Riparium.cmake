@@ -166,6 +166,8 @@ function(riparium_tests)
         list(APPEND ARG_ENVIRONMENT "TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp"
                                     "LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp")
     endif()
+    list(PREPEND ARG_ENVIRONMENT QT_QPA_PLATFORM=offscreen "XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state"
+                                 "XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache" RIPARIUM_SECRET_STORE=file)
     list(APPEND ARG_ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000")
     file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_CURRENT_SOURCE_DIR}")
     string(REPLACE "/" "_" program "${folder}_tests")
@@ -191,8 +193,7 @@ function(riparium_tests)
             add_test(NAME "${folder}/${stem}" COMMAND ${program} ${stem})
         endif()
         set_tests_properties("${folder}/${stem}" PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
-                             SKIP_REGULAR_EXPRESSION " 0 failed, [1-9][0-9]* skipped" ENVIRONMENT
-                             "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache;RIPARIUM_SECRET_STORE=file;${ARG_ENVIRONMENT}")
+                             SKIP_REGULAR_EXPRESSION " 0 failed, [1-9][0-9]* skipped" ENVIRONMENT "${ARG_ENVIRONMENT}")
     endforeach()
 endfunction()
 
@@ -205,7 +206,8 @@ function(riparium_embed target namespace name folder)
     file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${root}" ${patterns})
     list(TRANSFORM files PREPEND "${root}/" OUTPUT_VARIABLE paths)
     add_custom_command(OUTPUT "${output}" DEPENDS ${paths} "${script}" WORKING_DIRECTORY "${root}" VERBATIM
-                       COMMAND "${CMAKE_COMMAND}" "-DFILES=${files}" "-DOUTPUT=${output}" -DNAMESPACE=${namespace} -DNAME=${name} -P "${script}")
+                       COMMAND "${CMAKE_COMMAND}" "-DFILES=${files}" "-DOUTPUT=${output}"
+                               -DNAMESPACE=${namespace} -DNAME=${name} -P "${script}")
     target_sources(${target} PRIVATE "${output}")
     set_source_files_properties("${output}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()

@@ -9,14 +9,20 @@ set(CPACK_RIPARIUM_OPTIONAL_LIBRARIES "${CMAKE_BINARY_DIR}/optional-libraries.tx
 # This strips the programs, and puts their symbols into NAME-dbgsym_*.ddeb.
 set(CPACK_DEBIAN_DEBUGINFO_PACKAGE ON)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_NAME riparium)
-set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS "ripariumctl (= ${PROJECT_VERSION}), libsecret-tools, qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
+set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS
+    "ripariumctl (= ${PROJECT_VERSION}), libsecret-tools, qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ca-certificates, graphviz, tzdata, fonts-dejavu-core | fonts-inter")
-set(CPACK_DEBIAN_RIPARIUM_DESCRIPTION
-    "Riparium runs Kafka-compatible brokers in several availability zones in one\nprocess. Any Kafka client on the machine can connect. This package contains\nthe desktop program, which creates and monitors clusters, browses records and\ninjects faults.")
+string(CONCAT CPACK_DEBIAN_RIPARIUM_DESCRIPTION
+    "Riparium runs Kafka-compatible brokers in several availability zones in one\n"
+    "process. Any Kafka client on the machine can connect. This package contains\n"
+    "the desktop program, which creates and monitors clusters, browses records and\n"
+    "injects faults.")
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_NAME ripariumctl)
 # libcurl checks the certificates of webhooks and JWKS endpoints against the system's CAs.
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_RECOMMENDS "ca-certificates, libsecret-tools, tzdata")
 # Managed components are installed with pip and Maven.
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_SUGGESTS "python3-pip, maven, java17-runtime-headless")
-set(CPACK_DEBIAN_RIPARIUMCTL_DESCRIPTION
-    "This package contains Riparium's command-line tool. It runs clusters without a\nwindow, in the foreground or as a systemd user unit. It also manages the\ntopics and records of other Kafka clusters.")
+string(CONCAT CPACK_DEBIAN_RIPARIUMCTL_DESCRIPTION
+    "This package contains Riparium's command-line tool. It runs clusters without a\n"
+    "window, in the foreground or as a systemd user unit. It also manages the\n"
+    "topics and records of other Kafka clusters.")

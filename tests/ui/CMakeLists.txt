@@ -68,8 +68,9 @@ target_link_libraries(riparium_screenshots PRIVATE riparium_real_window)
 set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_PLATFORM=set:xcb")
 
 riparium_cluster_test(ui/readable_second_font "$<TARGET_FILE:ui_tests>" readable)
-set_tests_properties(ui/readable_second_font PROPERTIES LABELS slow TIMEOUT 1200 ENVIRONMENT
-                     "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;RIPARIUM_SECOND_FONT=1;QTEST_FUNCTION_TIMEOUT=1200000")
+set_tests_properties(ui/readable_second_font PROPERTIES LABELS slow TIMEOUT 1200)
+set_property(TEST ui/readable_second_font PROPERTY ENVIRONMENT
+             QT_QPA_PLATFORM=offscreen "XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state" RIPARIUM_SECOND_FONT=1 QTEST_FUNCTION_TIMEOUT=1200000)
 # Each of these takes minutes (decision 0057).
 set_tests_properties(ui/readable ui/monkey PROPERTIES LABELS slow)
 

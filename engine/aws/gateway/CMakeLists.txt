@@ -1,4 +1,6 @@
-riparium_library(gateway HEADERS session LINKS riparium_platform riparium_features riparium_aws_types riparium_msk riparium_replication PRIVATE_LINKS PkgConfig::CBOR PkgConfig::PUGIXML)
+riparium_library(gateway HEADERS session
+    LINKS riparium_platform riparium_features riparium_aws_types riparium_msk riparium_replication
+    PRIVATE_LINKS PkgConfig::CBOR PkgConfig::PUGIXML)
 
 # Each service model becomes a string constant.
 file(GLOB model_files CONFIGURE_DEPENDS "models/*.json")

@@ -1,2 +1,3 @@
-riparium_library(broker OPTIMISE HEADERS session LINKS riparium_platform riparium_node riparium_replica riparium_groups riparium_transactions riparium_shares
-                 riparium_http riparium_remote_storage)
+riparium_library(broker OPTIMISE HEADERS session
+    LINKS riparium_platform riparium_node riparium_replica riparium_groups riparium_transactions riparium_shares
+          riparium_http riparium_remote_storage)

@@ -1,4 +1,5 @@
-// A peer for ../../harness/contract.py that uses kafka-clients. Its interface has only JDK types, because each version has its own class loader.
+// A peer for ../../harness/contract.py that uses kafka-clients.
+// Its interface has only JDK types, because each version has its own class loader.
 
 import java.time.Duration;
 import java.util.ArrayList;

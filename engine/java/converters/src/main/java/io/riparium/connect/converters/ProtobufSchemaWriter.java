@@ -79,7 +79,8 @@ final class ProtobufSchemaWriter {
                 entry.getOptionsBuilder().setMapEntry(true);
                 setType(entry.addFieldBuilder().setName("key").setNumber(1), schema.keySchema(), message, fullName);
                 setType(entry.addFieldBuilder().setName("value").setNumber(2), schema.valueSchema(), message, fullName);
-                entry.getFieldBuilderList().forEach(part -> part.setLabel(Label.LABEL_OPTIONAL).clearOptions()); // map<K, V> has no place for them.
+                // map<K, V> has no place for labels and options.
+                entry.getFieldBuilderList().forEach(part -> part.setLabel(Label.LABEL_OPTIONAL).clearOptions());
                 field.setLabel(Label.LABEL_REPEATED).setType(Type.TYPE_MESSAGE).setTypeName(fullName + "." + entry.getName());
             } else {
                 setType(field.setLabel(Label.LABEL_OPTIONAL), schema, message, fullName);

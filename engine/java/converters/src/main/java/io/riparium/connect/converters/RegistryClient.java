@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.connect.errors.DataException;
 
-/** The operations of Confluent's Schema Registry API that converters need, for one schema type. Errors are those of {@link RegistryHttp}. */
+/**
+ * The operations of Confluent's Schema Registry API that converters need, for one schema type.
+ * Errors are those of {@link RegistryHttp}.
+ */
 final class RegistryClient {
     private static final int MAX_REFERENCES = 500;
     private final RegistryHttp http;
