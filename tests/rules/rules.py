@@ -35,6 +35,11 @@ LIBRARIES = [
 LIMITS = {'.h': 300, '.cpp': 700, '.java': 700}
 OWN_LIMITS = {'ui/shell/main_window.cpp': 400}
 FUNCTION_LIMIT = 80
+# clang-format has the same limit for C++, but cannot break raw strings. Ruff checks Python.
+CPP_COLUMNS = 110
+OTHER_COLUMNS = 140
+SHELL_SCRIPT = re.compile(r'#!.*\b(?:ba)?sh\b')
+URL = re.compile(r'https?://[^\s"]+')
 # A header marked as private may be included only by its own folder, and may include Asio.
 PRIVATE = re.compile(r'^// .*\bPrivate\s+(?://\s+)?to\s+(?://\s+)?engine/', re.M)
 FORBIDDEN = [
@@ -127,6 +132,26 @@ def check_sizes(path, code):
             yield first, f'a function of {length} lines: at most {FUNCTION_LIMIT}'
 
 
+def column_limit(path, text):
+    """Returns None for the kinds of file that have no limit here."""
+    if path.suffix in ('.h', '.cpp'):
+        return CPP_COLUMNS
+    if path.suffix in ('.java', '.cmake', '.sh') or path.name == 'CMakeLists.txt' or SHELL_SCRIPT.match(text):
+        return OTHER_COLUMNS
+    return None
+
+
+def check_line_lengths(path, text):
+    """A URL does not count, because it must stay in one piece."""
+    limit = column_limit(path, text)
+    if limit is None:
+        return
+
+    for number, line in enumerate(text.split('\n'), 1):
+        if len(line) > limit and len(URL.sub('', line)) > limit:
+            yield number, f'a line of {len(line)} columns: at most {limit}'
+
+
 def check_words(path, text):
     if path.parts[:2] == ('tests', 'rules'):
         return
@@ -184,6 +209,7 @@ def check_batches(sources):
 def check_file(root, path, text, table, sources):
     """Also adds a C++ file to `sources`."""
     yield from check_words(path, text)
+    yield from check_line_lengths(path, text)
     if path.suffix == '.py':
         yield from check_python_imports(text)
     elif path.suffix == '.java':

@@ -50,6 +50,13 @@ class Rules(unittest.TestCase):
         self.refused('engine/wire/a.cpp', '#include "net/b.h"\n', 'wire may not include net')
         self.accepted('engine/wire/a.cpp', '#include "base/b.h"\n#include "wire/c.h"\n')
 
+    def test_only_a_url_may_exceed_the_column_limit(self):
+        for name, start, limit in (('ui/a.cpp', '', 110), ('tests/A.java', '', 140), ('CMakeLists.txt', '', 140), ('app/a', '#!/bin/sh\n', 140)):
+            self.refused(name, start + 'x' * (limit + 1), f'columns: at most {limit}')
+            self.refused(name, start + 'x' * limit + ' https://example.com', f'columns: at most {limit}')
+            self.accepted(name, start + 'x' * limit)
+            self.accepted(name, start + '// See https://example.com/' + 'x' * limit)
+
     def test_nothing_imports_a_python_test(self):
         for statement in ('import os, b_test as b', 'from b_test import c', 'from sql import (a,\n b_test)', 'def f():\n    import sql.b_test'):
             self.refused('tests/interop/cli/a_test.py', statement, 'a test is never imported')
