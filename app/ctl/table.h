@@ -5,7 +5,7 @@
 #include "app/ctl/command.h"
 
 namespace api {
-struct ClusterLayout;
+struct FeatureSettings;
 struct ClusterResources;
 } // namespace api
 
@@ -110,7 +110,7 @@ struct Feature {
     std::vector<ContextOption> context_options{};
     /// Options of `serve` and `run`, and the function that applies them.
     std::vector<Option> layout_options{};
-    void (*adapt_layout)(const Invocation&, api::ClusterLayout&) = nullptr;
+    void (*adapt_settings)(const Invocation&, api::FeatureSettings&) = nullptr;
     /// Keys of the ready line, with the environment variables in which `run` passes them on.
     std::vector<std::pair<const char*, const char*>> run_variables{};
     /// Options of `apply` and `dump`, and a function that runs before both. `applied` is null for `dump`.

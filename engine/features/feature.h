@@ -3,6 +3,7 @@
 // Source: decision 0121.
 
 #include "api/analysis/resource_diff.h"
+#include "api/rows/feature_settings.h"
 #include "session/contexts/service_check.h"
 #include "session/external/extension.h"
 #include "session/ipc/message_types.h"
@@ -17,6 +18,8 @@ struct Feature {
     std::optional<local::Extension> local{};
     std::optional<external::Extension> external{};
     std::optional<contexts::ServiceCheck> context_check{};
+    /// Cluster documents read, validate, write and merge them.
+    std::vector<api::FeatureSetting> cluster_settings{};
     std::vector<local::ResourceSection> document_sections{};
     std::vector<api::ComparedResource> compared_resources{};
 };

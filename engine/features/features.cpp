@@ -31,6 +31,7 @@ bool register_features() {
         add(feature.local);
         add(feature.external);
         add(feature.context_check);
+        add(feature.cluster_settings);
         add(feature.document_sections);
         add(feature.compared_resources);
     }

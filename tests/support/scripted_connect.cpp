@@ -1,5 +1,6 @@
 #include "support/scripted_connect.h"
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "support/scripted_session.h"
 
 #include <algorithm>
@@ -233,7 +234,7 @@ void ScriptedSession::add_sample_connectors() {
 }
 
 void ScriptedSession::publish_connect() {
-    cluster_.layout.connect_workers = connect.workers;
+    cluster_.layout.features.set_count(api::connect_workers_setting, connect.workers);
     cluster_.features.edit<api::ConnectRow>() = connect.row();
     feed_.put(cluster_);
 }

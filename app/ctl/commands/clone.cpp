@@ -5,6 +5,7 @@
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "api/documents/dump_gaps.h"
+#include "api/rows/schema_registry_row.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
@@ -135,7 +136,7 @@ int clone_cluster(const Invocation& call) {
 
     const auto& topics = *clone.document.resources.topics;
     api::CopyOptions copy;
-    copy.schemas = clone.document.layout->schema_registry;
+    copy.schemas = clone.document.layout->features.is_enabled(api::schema_registry_setting);
     copy.newest_records = topics.empty() ? 0 : *records;
     copy.masks = call.values("--mask");
     copy.kept_fields = call.values("--keep");

@@ -300,7 +300,7 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
     serve_options.layout = std::move(layout);
     serve_options.level = level;
     for (const Feature& feature : all_features())
-        if (feature.adapt_layout) feature.adapt_layout(call, serve_options.layout);
+        if (feature.adapt_settings) feature.adapt_settings(call, serve_options.layout.features);
     if (const auto text = call.value("--threads")) {
         const auto loops = parse_thread_count(*text);
         if (!loops) return Error(ErrorCategory::invalid_argument, "--threads must be a number from 1 to 64.");

@@ -3,6 +3,7 @@
 #include "api/analysis/resource_diff.h"
 #include "api/documents/pipeline_specs.h"
 #include "api/rows/remote_store.h"
+#include "api/rows/schema_registry_row.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -231,7 +232,7 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
         list.reset(resources);
     }
     // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
-    layout.schema_registry = resources.schemas.has_value();
+    layout.features.set_enabled(schema_registry_setting, resources.schemas.has_value());
     resources.schemas.reset();
     if (has_pipelines(resources))
         clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "

@@ -2,6 +2,7 @@
 // The layout of a local cluster: AZs, brokers, storage, listeners and configuration overrides. A `.riparium`
 // document stores it as JSON (session/local/topology/document.h). Values only; any thread.
 
+#include "api/rows/feature_settings.h"
 #include "api/rows/listeners.h"
 #include "api/rows/tiered_storage.h"
 #include "base/result.h"
@@ -27,8 +28,6 @@ struct AzLayout {
     bool operator==(const AzLayout&) const = default;
 };
 
-/// The most processes of one service, such as the workers of a Connect group. MSK Connect has this limit.
-inline constexpr std::int32_t max_service_processes = 10;
 inline constexpr std::int64_t max_recovery_delay_ms = 60 * 60'000;
 
 struct ClusterLayout {
@@ -41,9 +40,7 @@ struct ClusterLayout {
     std::map<std::string, std::string> broker_config; ///< Overrides, by Kafka's configuration key.
     /// N in the cluster's permanent address range 127.N.0.0/16, or 0 if not chosen yet.
     std::int32_t address_range = 0;
-    bool schema_registry = false;     ///< Serve Confluent's Schema Registry API while the cluster runs.
-    std::int32_t connect_workers = 0; ///< The size of the default Kafka Connect group. 0 turns it off.
-    std::int32_t sql_servers = 0;     ///< The number of streaming SQL servers. 0 turns SQL off.
+    FeatureSettings features{};
     std::optional<RemoteStoreConfig> tiered_storage; ///< Unset if tiered storage is off.
     /// A broker takes no writes while its logs fill its `storage_bytes`, as on MSK.
     bool enforce_volume_size = false;
@@ -55,10 +52,6 @@ struct ClusterLayout {
     std::int64_t storage_bytes() const;
     bool operator==(const ClusterLayout&) const = default;
 };
-
-/// The number of processes of each service, by its key in a cluster document.
-inline constexpr std::pair<const char*, std::int32_t ClusterLayout::*> service_process_counts[] = {
-    {"connect_workers", &ClusterLayout::connect_workers}, {"sql_servers", &ClusterLayout::sql_servers}};
 
 /// Returns the preset `single`, `dev`, `ha` or `ha6` (1x1, 1x3, 3x1 or 3x2 AZs x brokers), or an error.
 /// Broker IDs are assigned round-robin across the AZs, as on MSK: a:1, b:2, c:3, a:4 and so on.

@@ -4,8 +4,12 @@
 
 #include "api/rows/access.h"
 #include "api/rows/feature_rows.h"
+#include "api/rows/feature_settings.h"
 
 namespace api {
+
+/// Whether a local cluster serves Confluent's Schema Registry API while it runs.
+inline constexpr FlagSetting schema_registry_setting{"schema_registry"};
 
 /// The schema registry that a local cluster serves, or that the context of an external cluster names.
 struct SchemaRegistryRow {

@@ -92,8 +92,9 @@ base::Result<> ConnectWorkerService::enable(std::int32_t workers) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Kafka Connect runs with at most {} workers.", api::max_service_processes));
-    const auto saved =
-        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.connect_workers = workers; });
+    const auto saved = cluster_.change_layout([&](api::ClusterLayout& layout) {
+        layout.features.set_count(api::connect_workers_setting, workers);
+    });
     if (!saved) return saved;
     if (!cluster_.fleet) choice_for_next_start_ = workers;
     if (workers > 0) approvals_.approve(local::connectors_approval(cluster_.data_dir.path()));
@@ -130,7 +131,7 @@ base::Result<> ConnectWorkerService::prepare() {
         local::ApprovalStore().begin_use(local::connectors_approval(cluster_.data_dir.path()),
                                          connectors_fingerprint(cluster_), config_topic_folders(cluster_));
     if (!choice_for_next_start_) return {};
-    cluster_.layout.connect_workers = *choice_for_next_start_;
+    cluster_.layout.features.set_count(api::connect_workers_setting, *choice_for_next_start_);
     cluster_.refresh_row();
     return {};
 }
@@ -186,7 +187,7 @@ base::Result<> ConnectWorkerService::check_approval() {
 
 api::WorkerGroupSpec ConnectWorkerService::default_spec(const base::JsonObject& account) const {
     api::WorkerGroupSpec spec = default_group(user_environment_);
-    spec.workers = cluster_.layout.connect_workers;
+    spec.workers = cluster_.layout.features.count(api::connect_workers_setting);
     if (!account.empty()) {
         std::erase_if(spec.environment,
                       [](const auto& variable) { return variable.first.starts_with("AWS_"); });

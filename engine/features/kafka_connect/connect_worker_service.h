@@ -2,6 +2,7 @@
 // ConnectWorkerService plans the cluster's Kafka Connect workers, and publishes their state. A WorkerPool
 // does everything that blocks. Thread: control. Source: decision 0090.
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/declared_connector_service.h"
 #include "features/kafka_connect/rest_relay.h"
 #include "features/kafka_connect/worker_access.h"
@@ -33,7 +34,9 @@ private:
     base::Result<> put_group(api::WorkerGroupSpec spec);
     void delete_group(api::RequestId request_id, const api::DeleteWorkerGroup& command);
 
-    bool wants_default_group() const { return active_ && cluster_.layout.connect_workers > 0; }
+    bool wants_default_group() const {
+        return active_ && cluster_.layout.features.is_enabled(api::connect_workers_setting);
+    }
     base::Result<> check_approval();
     api::WorkerGroupSpec default_spec(const base::JsonObject& account) const;
     PoolPlan make_plan();

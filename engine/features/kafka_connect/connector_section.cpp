@@ -2,6 +2,7 @@
 
 #include "base/secrets/secrets.h"
 #include "base/text.h"
+#include "features/kafka_connect/api/connect_row.h"
 
 #include <algorithm>
 
@@ -65,7 +66,7 @@ base::Result<> load_connector_secrets(const std::filesystem::path&, api::Cluster
 void enable_workers(const local::DocumentField&, const api::ClusterResources& resources,
                     api::ClusterLayout& layout) {
     if (resources.connectors && !resources.connectors->empty())
-        layout.connect_workers = std::max(layout.connect_workers, 1);
+        layout.features.set_enabled(api::connect_workers_setting, true);
 }
 
 } // namespace

@@ -9,6 +9,7 @@
 #include "features/kafka_connect/plugin_service.h"
 #include "session/ipc/archive.h"
 #include "session/local/feature_host.h"
+#include "session/local/security/approval_scan.h"
 
 namespace kafka_connect {
 namespace {
@@ -22,6 +23,12 @@ void add_local_services(local::FeatureHost& host) {
     host.add<PluginService>();
     host.add<ConnectWorkerService>(host.core.approvals, host.core.account,
                                    host.find<schema_registry::SchemaRegistryService>(), declared);
+}
+
+std::vector<api::Approval> needed_worker_approvals(const api::FeatureSettings& settings,
+                                                   const std::filesystem::path& data_dir) {
+    if (!settings.is_enabled(api::connect_workers_setting)) return {};
+    return {local::connectors_approval(data_dir)};
 }
 
 std::any load_settings(const api::Context& context) {
@@ -52,9 +59,11 @@ Feature kafka_connect_feature() {
         .messages = ipc::message_types(Commands(), Responses(), base::TypeList<api::ConnectRow>()),
         .local = local::Extension{.add_services = add_local_services,
                                   .data_folder = workers_folder,
-                                  .certificate = "connect-worker"},
+                                  .certificate = "connect-worker",
+                                  .needed_approvals = needed_worker_approvals},
         .external = external::Extension{external::make_feature_service<ExternalConnectors>, load_settings},
         .context_check = contexts::ServiceCheck{"Kafka Connect", validate_settings, test_kafka_connect},
+        .cluster_settings = {api::connect_workers_setting},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::connector, &api::ClusterResources::connectors,
                                 compared_fields}},

@@ -72,6 +72,7 @@ Feature schema_registry_feature() {
         .local = local::Extension{.add_services = add_local_services, .certificate = "schema-registry"},
         .external = external::Extension{external::make_feature_service<ExternalSchemas>, load_settings},
         .context_check = contexts::ServiceCheck{"Schema registry", validate_settings, test_schema_registry},
+        .cluster_settings = {api::schema_registry_setting},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::schema, &api::ClusterResources::schemas, compared_fields}},
     };

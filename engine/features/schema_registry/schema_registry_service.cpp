@@ -29,9 +29,10 @@ void SchemaRegistryService::register_commands(router::CommandRouter& router) {
 }
 
 base::Result<> SchemaRegistryService::enable(bool enabled) {
-    const bool previous = cluster_.layout.schema_registry;
-    const auto saved =
-        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.schema_registry = enabled; });
+    const bool previous = cluster_.layout.features.is_enabled(api::schema_registry_setting);
+    const auto saved = cluster_.change_layout([&](api::ClusterLayout& layout) {
+        layout.features.set_enabled(api::schema_registry_setting, enabled);
+    });
     if (!saved) return saved;
     if (!cluster_.fleet)
         choice_for_next_start_ = enabled;
@@ -44,14 +45,14 @@ base::Result<> SchemaRegistryService::enable(bool enabled) {
 
 base::Result<> SchemaRegistryService::prepare() {
     if (!choice_for_next_start_) return {};
-    cluster_.layout.schema_registry = *choice_for_next_start_;
+    cluster_.layout.features.set_enabled(api::schema_registry_setting, *choice_for_next_start_);
     cluster_.refresh_row();
     return {};
 }
 
 void SchemaRegistryService::start() {
     choice_for_next_start_.reset();
-    if (!cluster_.layout.schema_registry) return client_.disconnect();
+    if (!cluster_.layout.features.is_enabled(api::schema_registry_setting)) return client_.disconnect();
     server_ =
         std::make_unique<Server>(log_connection(), [this] { cluster_.control.post([this] { publish(); }); });
     client_.connect(std::make_shared<ConfluentClient>(http::ClientRequest(),
@@ -62,7 +63,9 @@ void SchemaRegistryService::start() {
 
 void SchemaRegistryService::on_stopping() {
     if (!server_) return;
-    client_.disconnect(cluster_.layout.schema_registry ? router::not_running() : no_registry());
+    client_.disconnect(cluster_.layout.features.is_enabled(api::schema_registry_setting)
+                           ? router::not_running()
+                           : no_registry());
     server_.reset();
     listeners_.clear();
     access_ = {};
@@ -228,7 +231,7 @@ std::string SchemaRegistryService::current_problem() const {
 void SchemaRegistryService::update_row() {
     api::SchemaRegistryRow& row = cluster_.row.features.edit<api::SchemaRegistryRow>();
     row = {};
-    if (!cluster_.layout.schema_registry) return;
+    if (!cluster_.layout.features.is_enabled(api::schema_registry_setting)) return;
     row.kind = api::SchemaRegistryRow::Kind::confluent;
     row.basic_auth = registry_needs_password(cluster_.layout.listeners);
     if (!server_) return;

@@ -1,5 +1,6 @@
 #include "features/schema_registry/schema_section.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "features/schema_registry/client/schema_graph.h"
 #include "platform/posix_disk.h"
 #include "serde/schema/registered_schema.h"
@@ -170,9 +171,10 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
 void enable_registry(const local::DocumentField& root, const api::ClusterResources& resources,
                      api::ClusterLayout& layout) {
     if (resources.schemas && !resources.schemas->empty()) {
-        if (const auto field = root["schema_registry"]; field && !layout.schema_registry)
+        if (const auto field = root["schema_registry"];
+            field && !layout.features.is_enabled(api::schema_registry_setting))
             field.fail("the declared schemas need the registry. Remove this key or the schemas.");
-        layout.schema_registry = true;
+        layout.features.set_enabled(api::schema_registry_setting, true);
     }
 }
 

@@ -52,6 +52,7 @@ Feature sql_feature() {
         .local = local::Extension{.add_services = add_local_services, .certificate = "sql-server"},
         .external = external::Extension{external::make_feature_service<ExternalSql>, load_settings},
         .context_check = contexts::ServiceCheck{"Streaming SQL", validate_settings, test_ksqldb},
+        .cluster_settings = {api::sql_servers_setting},
         .document_sections = {document_section()},
         .compared_resources = {{api::ResourceType::sql, &api::ClusterResources::sql, compared_fields}},
     };

@@ -40,8 +40,8 @@ void LocalSqlService::register_commands(router::CommandRouter& router) {
 
 base::Result<> LocalSqlService::enable(std::int32_t servers) {
     if (const auto valid = validate_server_count(servers); !valid) return valid;
-    const auto saved =
-        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.sql_servers = servers; });
+    const auto saved = cluster_.change_layout(
+        [&](api::ClusterLayout& layout) { layout.features.set_count(api::sql_servers_setting, servers); });
     if (!saved) return saved;
     if (!cluster_.fleet) choice_for_next_start_ = servers;
     servers_.retry();
@@ -52,7 +52,7 @@ base::Result<> LocalSqlService::enable(std::int32_t servers) {
 
 base::Result<> LocalSqlService::prepare() {
     if (!choice_for_next_start_) return {};
-    cluster_.layout.sql_servers = *choice_for_next_start_;
+    cluster_.layout.features.set_count(api::sql_servers_setting, *choice_for_next_start_);
     cluster_.refresh_row();
     return {};
 }
@@ -129,7 +129,7 @@ base::Result<PoolPlan> LocalSqlService::make_plan() {
     const auto zones = kafka_connect::worker_zones(
         cluster_.layout, std::max(cluster_.addresses.plan.range, 0), cluster_.faults.all());
     constexpr std::size_t first_host = 181; // Connect's workers follow from 201.
-    for (std::size_t i = 0; std::cmp_less(i, cluster_.layout.sql_servers); ++i) {
+    for (std::size_t i = 0; std::cmp_less(i, cluster_.layout.features.count(api::sql_servers_setting)); ++i) {
         const kafka_connect::WorkerZone& zone = zones[i % zones.size()];
         const std::string host = zone.address_prefix + std::to_string(first_host + i / zones.size());
         plan.servers.push_back({{host, rest_port}, zone.name, zone.down});

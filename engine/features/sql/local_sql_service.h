@@ -5,6 +5,7 @@
 #include "features/kafka_connect/rest_relay.h"
 #include "features/kafka_connect/worker_access.h"
 #include "features/schema_registry/schema_registry_service.h"
+#include "features/sql/api/sql_row.h"
 #include "features/sql/client/managed_servers.h"
 #include "features/sql/declared_sql_service.h"
 
@@ -24,7 +25,9 @@ public:
 
 private:
     base::Result<> enable(std::int32_t servers);
-    bool wants_servers() const { return active_ && cluster_.layout.sql_servers > 0; }
+    bool wants_servers() const {
+        return active_ && cluster_.layout.features.is_enabled(api::sql_servers_setting);
+    }
     ServerConfig make_config(const kafka_connect::KafkaAccess& access) const;
     base::Result<> open_connect_relay();
     base::Result<PoolPlan> make_plan();

@@ -1,6 +1,7 @@
 #include "features/sql/sql_section.h"
 
 #include "features/sql/api/sql_declarations.h"
+#include "features/sql/api/sql_row.h"
 #include "features/sql/api/sql_settings.h"
 #include "session/local/topology/document.h"
 
@@ -60,7 +61,7 @@ base::Result<> load_sql_scripts(const std::filesystem::path& document, api::Clus
 
 void enable_servers(const local::DocumentField&, const api::ClusterResources& resources,
                     api::ClusterLayout& layout) {
-    if (resources.sql && !resources.sql->empty()) layout.sql_servers = std::max(layout.sql_servers, 1);
+    if (resources.sql && !resources.sql->empty()) layout.features.set_enabled(api::sql_servers_setting, true);
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 #include "features/sql/sql_settings.h"
 
-#include "api/rows/layout.h"
+#include "api/rows/feature_settings.h"
 #include "api/rows/schema_registry_row.h"
 #include "base/properties.h"
 #include "base/text.h"

@@ -14,6 +14,29 @@ private slots:
         }
         QVERIFY(!api::preset("huge").has_value());
     }
+    void a_feature_that_is_turned_off_again_leaves_an_equal_layout() {
+        constexpr api::FlagSetting setting("proxy");
+        api::ClusterLayout layout;
+
+        layout.features.set_enabled(setting, true);
+        QVERIFY(layout != api::ClusterLayout());
+
+        layout.features.set_enabled(setting, false);
+        QVERIFY(layout == api::ClusterLayout());
+    }
+
+    void enabling_a_feature_keeps_a_higher_count() {
+        constexpr api::CountSetting setting("proxies", 5);
+        api::FeatureSettings settings;
+
+        settings.set_enabled(setting, true);
+        QCOMPARE(settings.count(setting), 1);
+
+        settings.set_count(setting, 3);
+        settings.set_enabled(setting, true);
+        QCOMPARE(settings.count(setting), 3);
+    }
+
     void presets_have_the_documented_az_and_broker_counts() {
         const auto shape = [](const char* name) {
             const auto layout = *api::preset(name);

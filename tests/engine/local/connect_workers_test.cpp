@@ -66,7 +66,7 @@ private slots:
         local::EmbeddedOptions options;
         options.data_dir = dir_.path().toStdString() + "/changed";
         auto layout = *api::preset("single");
-        layout.connect_workers = 1;
+        layout.features.set_count(api::connect_workers_setting, 1);
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
         const char* topic = base::connect_config_topic;
@@ -89,7 +89,7 @@ private slots:
         fs::create_directories(options.data_dir / "hidden/__riparium_connect_configs-0");
         fs::create_symlink("elsewhere", options.data_dir / "link");
         auto layout = *api::preset("single");
-        layout.connect_workers = 1;
+        layout.features.set_count(api::connect_workers_setting, 1);
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::EnableConnect{1}), api::Failed);

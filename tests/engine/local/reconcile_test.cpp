@@ -1,3 +1,6 @@
+#include "api/rows/schema_registry_row.h"
+#include "features/kafka_connect/api/connect_row.h"
+#include "features/sql/api/sql_row.h"
 #include "platform/posix_disk.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
@@ -150,8 +153,10 @@ private slots:
             .plaintext = false, .tls = true, .certificate = api::ClientCertificate::required};
         running.network_rules.emplace();
         running.broker_config["allow.everyone.if.no.acl.found"] = "false";
-        running.schema_registry = running.enforce_volume_size = running.automatic_recovery = true;
-        running.connect_workers = running.sql_servers = 2;
+        running.enforce_volume_size = running.automatic_recovery = true;
+        running.features.set_enabled(api::schema_registry_setting, true);
+        running.features.set_count(api::connect_workers_setting, 2);
+        running.features.set_count(api::sql_servers_setting, 2);
         running.tiered_storage.emplace();
         running.azs[1].brokers[0].storage_bytes *= 2;
         add(running, 0, 4);

@@ -313,7 +313,7 @@ private slots:
         ui::NewClusterDialog dialog(14);
         for (const QString& name : {u"preset.dev"_s, u"kafkaConnect"_s, u"undo"_s, u"preset.dev"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
-        QCOMPARE(dialog.clusterLayout().connect_workers, 1);
+        QCOMPARE(dialog.clusterLayout().features.count(api::connect_workers_setting), 1);
     }
 };
 

@@ -197,7 +197,7 @@ private slots:
         for (const QString& name :
              {u"preset.dev"_s, u"schemaRegistry"_s, u"undo"_s, u"preset.dev"_s, u"preset.ha"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
-        QVERIFY(dialog.clusterLayout().schema_registry);
+        QVERIFY(dialog.clusterLayout().features.is_enabled(api::schema_registry_setting));
     }
     void the_schemas_topic_is_guarded() {
         SchemasFixture f;

@@ -310,7 +310,7 @@ private slots:
         ui::NewClusterDialog dialog(14);
         for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"undo"_s, u"preset.dev"_s})
             dialog.findChild<QAbstractButton*>(name)->click();
-        QCOMPARE(dialog.clusterLayout().sql_servers, 1);
+        QCOMPARE(dialog.clusterLayout().features.count(api::sql_servers_setting), 1);
     }
 };
 

@@ -1,9 +1,11 @@
 #pragma once
 // What a feature adds to the context dialog and to the New cluster dialog. Values only; any thread.
 
-#include "api/rows/layout.h"
+#include "api/rows/feature_settings.h"
 
 #include <QString>
+#include <string_view>
+#include <vector>
 
 namespace ui {
 
@@ -42,7 +44,7 @@ struct ServiceSettings {
         QString summary; ///< One short line that says what the service is for.
         const char* objectName;
         QString toolTip;
-        void (*set)(api::ClusterLayout&, bool enabled);
+        api::FeatureSetting setting;
     } layoutSwitch;
 };
 

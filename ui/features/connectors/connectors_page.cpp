@@ -129,8 +129,10 @@ void ConnectorsPage::open(const QStringList& path) {
 
 void ConnectorsPage::enable() {
     const auto start = [this] {
-        submitOrShowError(cluster_, api::EnableConnect{std::max(1, cluster_.layout().connect_workers)},
-                          banner_);
+        submitOrShowError(
+            cluster_,
+            api::EnableConnect{std::max(1, cluster_.layout().features.count(api::connect_workers_setting))},
+            banner_);
     };
     cluster_.bridge().submit(
         api::ListPluginPackages{}, this, [this, start](const api::ResponseBody& response) {
@@ -141,7 +143,7 @@ void ConnectorsPage::enable() {
             promptPluginInstall(cluster_, this, listed->packages.front(), [this, start] {
                 // Enabled workers start by themselves. EnableConnect would also approve the stored
                 // connectors.
-                if (cluster_.layout().connect_workers == 0) start();
+                if (cluster_.layout().features.count(api::connect_workers_setting) == 0) start();
             });
         });
 }
@@ -157,7 +159,7 @@ void ConnectorsPage::saveLocation() {
 }
 
 void ConnectorsPage::refresh() {
-    switch_->setState(cluster_.layout().connect_workers > 0,
+    switch_->setState(cluster_.layout().features.is_enabled(api::connect_workers_setting),
                       qt(cluster_.bridge().cluster().features.get<api::ConnectRow>().url));
     enableUnless(create_, connectorCreateDisabledReason(cluster_));
 }
@@ -195,7 +197,7 @@ ServiceSettings kafkaConnectSettings() {
         .layoutSwitch = {ConnectorsPage::tr("Links databases, S3 and more. Needs Java."), "kafkaConnect",
                          ConnectorsPage::tr("Runs a worker on port 8083. It needs Java 17 or later, and a "
                                             "download from the Connectors page."),
-                         [](api::ClusterLayout& layout, bool on) { layout.connect_workers = on ? 1 : 0; }}};
+                         api::connect_workers_setting}};
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/connectors/connectors_tab.h"
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connector_text.h"
@@ -140,7 +141,7 @@ void ConnectorsTab::showEmptyState() {
     const auto enable = [this] { emit switch_.requested(true); };
     const QString icon = row_.state == State::failed ? u"warning"_s : u"plug"_s;
     const bool local = !cluster_.isExternal();
-    if (local && cluster_.layout().connect_workers == 0)
+    if (local && cluster_.layout().features.count(api::connect_workers_setting) == 0)
         switch_.showOff(
             *empty_, icon, tr("Kafka Connect is off"),
             tr("Connectors move records between topics and databases, S3, search engines and other "

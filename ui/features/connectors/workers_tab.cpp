@@ -1,5 +1,6 @@
 #include "ui/features/connectors/workers_tab.h"
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/connectors/worker_log_view.h"
 #include "ui/features/migration/dialog_parts.h"
@@ -112,7 +113,7 @@ void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
 }
 
 void WorkersTab::showSize() {
-    const int saved = cluster_.layout().connect_workers;
+    const int saved = cluster_.layout().features.count(api::connect_workers_setting);
     if (std::exchange(savedSize_, saved) != saved) size_->setValue(saved);
     enableUnless(scale_, size_->value() == saved ? tr("Change the number first.") : QString());
 }

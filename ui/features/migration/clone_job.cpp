@@ -1,5 +1,6 @@
 #include "ui/features/migration/clone_job.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 
@@ -43,7 +44,7 @@ void CloneJob::runStep() {
 
 void CloneJob::advance() {
     step_ = static_cast<Step>(static_cast<int>(step_) + 1);
-    if (step_ == Step::copy && !request_.document.layout->schema_registry &&
+    if (step_ == Step::copy && !request_.document.layout->features.is_enabled(api::schema_registry_setting) &&
         (!request_.newestRecords || request_.topicPatterns.empty()))
         step_ = Step::done;
     if (step_ == Step::done || cancelled_) return end({});
@@ -87,7 +88,7 @@ void CloneJob::apply() {
 
 void CloneJob::copy() {
     api::CopyOptions options;
-    options.schemas = request_.document.layout->schema_registry;
+    options.schemas = request_.document.layout->features.is_enabled(api::schema_registry_setting);
     if (request_.newestRecords) options.topic_patterns = request_.topicPatterns;
     options.newest_records = request_.newestRecords;
     options.kept_fields = request_.keptFields;

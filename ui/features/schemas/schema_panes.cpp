@@ -107,7 +107,7 @@ ServiceSettings schemaRegistrySettings() {
                 SchemasPage::tr("Stores Avro, Protobuf and JSON schemas."), "schemaRegistry",
                 SchemasPage::tr(
                     "Serves Confluent's API on port 8081. You can change this later on the Schemas page."),
-                [](api::ClusterLayout& layout, bool on) { layout.schema_registry = on; }}};
+                api::schema_registry_setting}};
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/schemas/schemas_page.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "ui/features/schemas/infer_dialog.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/features/schemas/schema_editor.h"
@@ -146,7 +147,7 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
 void SchemasPage::refresh() {
     const QString unreadable = schemaReadDisabledReason(cluster_);
     const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
-    switch_->setState(cluster_.layout().schema_registry, qt(registry_.url));
+    switch_->setState(cluster_.layout().features.is_enabled(api::schema_registry_setting), qt(registry_.url));
     infer_->setVisible(unreadable.isEmpty());
     filter_->setVisible(hasSubjects);
     settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
@@ -161,7 +162,7 @@ void SchemasPage::refresh() {
 void SchemasPage::refreshEmptyState() {
     const QString icon = u"document"_s;
     const QString unreadable = schemaReadDisabledReason(cluster_);
-    if (!cluster_.isExternal() && !cluster_.layout().schema_registry)
+    if (!cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting))
         switch_->showOff(
             *empty_, icon, tr("Schema Registry is off"),
             tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "

@@ -2,6 +2,7 @@
 
 #include "base/topics/service_topics.h"
 #include "features/sql/api/sql_commands.h"
+#include "features/sql/api/sql_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
@@ -216,7 +217,7 @@ ServiceSettings sqlSettings() {
             .layoutSwitch = {SqlPage::tr("Queries and joins topics. Needs Java."), "streamingSql",
                              SqlPage::tr("Runs a SQL server on port 8088. It needs Java 17 or later, and a "
                                          "download from the SQL page."),
-                             [](api::ClusterLayout& layout, bool on) { layout.sql_servers = on ? 1 : 0; }}};
+                             api::sql_servers_setting}};
 }
 
 } // namespace ui

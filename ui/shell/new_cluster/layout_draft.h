@@ -29,7 +29,9 @@ public:
     int storageGib() const;
     /// Selects TLS with SCRAM or client certificates instead of plaintext.
     void setSecure(bool secure);
-    void setService(void (*set)(api::ClusterLayout&, bool), bool enabled) { set(layout_, enabled); }
+    void setService(const api::FeatureSetting& setting, bool enabled) {
+        layout_.features.set_enabled(setting, enabled);
+    }
     void setTieredStorage(std::optional<api::RemoteStoreConfig> store);
     void setEnforceVolumeSize(bool enabled) { layout_.enforce_volume_size = enabled; }
 

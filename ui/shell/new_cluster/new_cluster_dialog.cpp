@@ -138,7 +138,8 @@ QLayout* NewClusterDialog::buildOptions() {
     for (const ServiceSettings& service : standardServices()) {
         const auto& option = service.layoutSwitch;
         connect(addOption(*services, service.title, option.objectName, option.summary, option.toolTip),
-                &QCheckBox::toggled, this, [this, set = option.set](bool on) { draft_.setService(set, on); });
+                &QCheckBox::toggled, this,
+                [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
     }
     requireTlsCheckBox_ =
         addOption(*brokers, tr("Require TLS and authentication"), "secure",

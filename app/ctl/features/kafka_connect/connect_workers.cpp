@@ -32,8 +32,9 @@ int connect_enable(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     if (!session.send_request<api::WorkerGroupsResponse>(api::ListWorkerGroups{}))
         return exit_failed; // The rows arrive with it.
-    const auto workers =
-        positive_int_option(call, "--workers", std::max(1, session.rows().cluster.layout.connect_workers));
+    const auto workers = positive_int_option(
+        call, "--workers",
+        std::max(1, session.rows().cluster.layout.features.count(api::connect_workers_setting)));
     if (!workers) return exit_usage;
     if (!session.send_request(api::EnableConnect{*workers}) || !await_default_workers(session))
         return exit_failed;
@@ -185,9 +186,9 @@ Feature kafka_connect_feature() {
         .layout_options = {{"--connect", "",
                             "Run a Kafka Connect worker, with its REST API on port 8083; "
                             "install it first with `plugin install connect`"}},
-        .adapt_layout =
-            [](const Invocation& call, api::ClusterLayout& layout) {
-                if (call.has("--connect")) layout.connect_workers = std::max(1, layout.connect_workers);
+        .adapt_settings =
+            [](const Invocation& call, api::FeatureSettings& settings) {
+                if (call.has("--connect")) settings.set_enabled(api::connect_workers_setting, true);
             },
         .run_variables = {{"connect", "KAFKA_CONNECT_URL"}}};
 }

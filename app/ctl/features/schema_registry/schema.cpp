@@ -1,6 +1,7 @@
 // ripariumctl schema
 
 #include "serde/schema/schema.h"
+#include "api/rows/schema_registry_row.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -430,9 +431,9 @@ Feature schema_registry_feature() {
                              "glue.endpoint",
                              "--glue-registry"}},
         .layout_options = {{"--schema-registry", "", "Serve Confluent's Schema Registry API on port 8081"}},
-        .adapt_layout =
-            [](const Invocation& call, api::ClusterLayout& layout) {
-                layout.schema_registry |= call.has("--schema-registry");
+        .adapt_settings =
+            [](const Invocation& call, api::FeatureSettings& settings) {
+                if (call.has("--schema-registry")) settings.set_enabled(api::schema_registry_setting, true);
             },
         .run_variables = {{"schema_registry", "SCHEMA_REGISTRY_URL"}}};
 }

@@ -37,8 +37,9 @@ int sql_enable(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     if (!session.send_request<api::SqlServersResponse>(api::ListSqlServers{}))
         return exit_failed; // The rows arrive with it.
-    const auto servers =
-        positive_int_option(call, "--servers", std::max(1, session.rows().cluster.layout.sql_servers));
+    const auto servers = positive_int_option(
+        call, "--servers",
+        std::max(1, session.rows().cluster.layout.features.count(api::sql_servers_setting)));
     if (!servers) return exit_usage;
     if (!scale_sql_servers(session, *servers)) return exit_failed;
     const api::SqlRow& row = session.rows().cluster.features.get<api::SqlRow>();
@@ -177,9 +178,9 @@ Feature sql_feature() {
         .layout_options = {{"--sql", "",
                             "Run a streaming SQL server, with its REST API on port 8088; "
                             "install it first with `components install sql`"}},
-        .adapt_layout =
-            [](const Invocation& call, api::ClusterLayout& layout) {
-                if (call.has("--sql")) layout.sql_servers = std::max(1, layout.sql_servers);
+        .adapt_settings =
+            [](const Invocation& call, api::FeatureSettings& settings) {
+                if (call.has("--sql")) settings.set_enabled(api::sql_servers_setting, true);
             },
         .run_variables = {{"sql", "KSQL_URL"}},
         .document_options =

@@ -3,8 +3,12 @@
 // features/kafka_connect/api/connector_commands.h and worker_commands.h. Values only; any thread.
 
 #include "api/rows/feature_rows.h"
+#include "api/rows/feature_settings.h"
 
 namespace api {
+
+/// The size of a local cluster's default worker group. 0 turns it off.
+inline constexpr CountSetting connect_workers_setting{"connect_workers", max_service_processes};
 
 struct ConnectRow {
     static constexpr const char* id = "connect";

@@ -1,9 +1,9 @@
 #include "features/kafka_connect/workers/worker_config.h"
 
-#include "api/rows/layout.h"
-#include "platform/helper_mark.h"
+#include "api/rows/feature_settings.h"
 #include "base/secrets/secrets.h"
 #include "base/topics/service_topics.h"
+#include "platform/helper_mark.h"
 #include "services/components/jars/java_server.h"
 
 #include <algorithm>
@@ -160,7 +160,7 @@ std::map<std::string, std::string> worker_files(const WorkerConfig& config, cons
 }
 
 platform::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
-                                 const std::string& sharing_option) {
+                                     const std::string& sharing_option) {
     platform::CommandLine command = components::server_jvm(
         config.java,
         {fmt::format("-Xmx{}g", 2 * config.mcus), sharing_option, "-Djava.io.tmpdir=" + folder.string(),

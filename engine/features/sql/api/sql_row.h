@@ -3,8 +3,12 @@
 // Values only; any thread.
 
 #include "api/rows/feature_rows.h"
+#include "api/rows/feature_settings.h"
 
 namespace api {
+
+/// The number of a local cluster's servers. 0 turns SQL off.
+inline constexpr CountSetting sql_servers_setting{"sql_servers", max_service_processes};
 
 struct SqlRow {
     static constexpr const char* id = "sql";

@@ -1,6 +1,6 @@
 #include "features/sql/servers/server_config.h"
 
-#include "api/rows/layout.h"
+#include "api/rows/feature_settings.h"
 #include "platform/helper_mark.h"
 #include "services/components/jars/java_installation.h"
 

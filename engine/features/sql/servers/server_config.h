@@ -1,7 +1,7 @@
 #pragma once
 // Derives the settings and the command line of a SQL server. Pure; any thread. Source: decision 0099.
 
-#include "api/rows/layout.h"
+#include "api/rows/feature_settings.h"
 #include "io/net/address.h"
 #include "services/components/jars/java_server.h"
 

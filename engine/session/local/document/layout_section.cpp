@@ -2,6 +2,7 @@
 
 #include "api/rows/layout.h"
 #include "api/rows/remote_store.h"
+#include "base/extensions.h"
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
@@ -147,12 +148,41 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
                       std::string(api::listener_reach_names[static_cast<std::size_t>(plan.reach)]));
 }
 
+api::FeatureSettings read_feature_settings(const DocumentField& root) {
+    api::FeatureSettings settings;
+    for (const auto& setting : base::extensions<api::FeatureSetting>()) {
+        const auto field = root[setting.key];
+        if (!field) continue;
+
+        if (setting.type == api::FeatureSetting::Type::flag) {
+            settings.set_enabled(setting, field.boolean());
+        } else {
+            settings.set_count(setting, static_cast<std::int32_t>(field.integer(0, setting.maximum)));
+        }
+    }
+    return settings;
+}
+
+void write_feature_settings(const api::FeatureSettings& settings, DocumentNode& root) {
+    for (const auto& setting : base::extensions<api::FeatureSetting>()) {
+        if (!settings.is_enabled(setting)) continue;
+
+        if (setting.type == api::FeatureSetting::Type::flag) {
+            root.add(setting.key, DocumentNode::Kind::boolean, "true");
+        } else {
+            root.add(setting.key, DocumentNode::Kind::number, std::to_string(settings.count(setting)));
+        }
+    }
+}
+
 } // namespace
 
 DocumentField::Words layout_keys() {
-    DocumentField::Words keys{"name",          "preset",    "azs",           "listeners",
-                              "network_rules", "addresses", "broker_config", "schema_registry"};
-    for (const auto& [key, member] : api::service_process_counts) keys.push_back(key);
+    DocumentField::Words keys{"name",          "preset",    "azs",          "listeners",
+                              "network_rules", "addresses", "broker_config"};
+    for (const auto& setting : base::extensions<api::FeatureSetting>()) {
+        keys.push_back(setting.key);
+    }
     keys.insert(keys.end(),
                 {"tiered_storage", "enforce_volume_size", "automatic_recovery", "recovery_delay_ms"});
     return keys;
@@ -176,10 +206,7 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["listeners"]) read_listeners(field, layout);
     if (const auto field = root["network_rules"]) read_network_rules(field, layout);
     if (const auto field = root["broker_config"]) read_broker_config(field, layout);
-    if (const auto field = root["schema_registry"]) layout.schema_registry = field.boolean();
-    for (const auto& [key, member] : api::service_process_counts)
-        if (const auto field = root[key])
-            layout.*member = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
+    layout.features = read_feature_settings(root);
     read_storage(root, layout);
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
@@ -206,9 +233,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
         DocumentNode& rules = root.add("network_rules", Kind::list);
         for (const std::string& rule : *layout.network_rules) rules.add({}, Kind::string, rule);
     }
-    if (layout.schema_registry) root.add("schema_registry", Kind::boolean, "true");
-    for (const auto& [key, member] : api::service_process_counts)
-        if (layout.*member > 0) root.add(key, Kind::number, std::to_string(layout.*member));
+    write_feature_settings(layout.features, root);
     write_storage(layout, root);
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);

@@ -1,11 +1,13 @@
 #include "session/local/security/approval_scan.h"
 
 #include "api/rows/remote_store.h"
+#include "base/extensions.h"
 #include "base/topics/service_topics.h"
+#include "metrics/documents.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
-#include "metrics/documents.h"
 #include "services/monitoring/monitor.h"
+#include "session/local/extension.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
@@ -13,6 +15,7 @@
 #include <algorithm>
 #include <dirent.h>
 #include <fmt/format.h>
+#include <iterator>
 #include <set>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -45,8 +48,13 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
     if (const auto list = load_node_list(disk, data_dir)) {
         for (const auto& layout : {list->layout, list->document})
             if (layout) add(*layout);
-        if (list->layout && list->layout->connect_workers > 0)
-            approvals.push_back(connectors_approval(data_dir));
+
+        for (const Extension& extension : base::extensions<Extension>()) {
+            if (!list->layout || !extension.needed_approvals) continue;
+
+            const auto needed = extension.needed_approvals(list->layout->features, data_dir);
+            std::ranges::copy(needed, std::back_inserter(approvals));
+        }
     }
     return approvals;
 }
