@@ -2,6 +2,7 @@
 
 #include "api/access/access_text.h"
 #include "api/json_names.h"
+#include "api/rows/layout.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "kafka/capture/rules.h"
@@ -393,7 +394,7 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
                     pluralize(std::ssize(rows.controllers), "controller"),
                     status.has_no_active_controller() ? ", no active controller" : "");
     out += counts_text(status);
-    if (cluster.layout.tiered_storage) out += remote_tier_text(rows);
+    if (cluster.layout->tiered_storage) out += remote_tier_text(rows);
     if (lists_partitions) out += partitions_text(rows);
     out += losses_text(status.problems);
     if (cluster.maintenance) out += rolling_restart_text(*cluster.maintenance);

@@ -234,7 +234,7 @@ void ScriptedSession::add_sample_connectors() {
 }
 
 void ScriptedSession::publish_connect() {
-    cluster_.layout.features.set_count(api::connect_workers_setting, connect.workers);
+    cluster_.layout->features.set_count(api::connect_workers_setting, connect.workers);
     cluster_.features.edit<api::ConnectRow>() = connect.row();
     feed_.put(cluster_);
 }

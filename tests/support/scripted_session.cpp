@@ -121,8 +121,8 @@ api::RequestId ScriptedSession::submit(api::Command command) {
 
 void ScriptedSession::set_schema_registry(api::SchemaRegistryRow row) {
     row.revision = schemas.revision;
-    cluster_.layout.features.set_enabled(api::schema_registry_setting,
-                                         row.kind != api::SchemaRegistryRow::Kind::none);
+    cluster_.layout->features.set_enabled(api::schema_registry_setting,
+                                          row.kind != api::SchemaRegistryRow::Kind::none);
     cluster_.features.edit<api::SchemaRegistryRow>() = std::move(row);
     feed_.put(cluster_);
 }
@@ -132,7 +132,7 @@ api::ResponseBody ScriptedSession::run_schema_command(const api::Command& comman
         enable->enabled ? set_schema_registry() : set_schema_registry({});
         return api::Done{};
     }
-    if (!cluster_.layout.features.is_enabled(api::schema_registry_setting))
+    if (!cluster_.layout->features.is_enabled(api::schema_registry_setting))
         return api::Failed{kafka::ErrorCode::unsupported_version, "The cluster has no schema registry."};
     api::ResponseBody response = schemas.run(command);
     if (schemas.revision != cluster_.features.get<api::SchemaRegistryRow>().revision)

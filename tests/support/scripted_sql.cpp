@@ -127,7 +127,7 @@ void ScriptedSession::add_sample_sql() {
 }
 
 void ScriptedSession::publish_sql() {
-    cluster_.layout.features.set_count(api::sql_servers_setting, sql.row.servers);
+    cluster_.layout->features.set_count(api::sql_servers_setting, sql.row.servers);
     cluster_.features.edit<api::SqlRow>() = sql.row;
     feed_.put(cluster_);
 }

@@ -38,9 +38,9 @@ void ScriptedSession::publish_store_error(const std::string& error) {
 bool ScriptedSession::run_storage(const api::Command& command) {
     if (!command.is_one_of(api::StorageCommands())) return false;
     if (const auto* enable = command.get_if<api::EnableTieredStorage>())
-        cluster_.layout.tiered_storage = enable->store;
+        cluster_.layout->tiered_storage = enable->store;
     if (const auto* enforce = command.get_if<api::EnforceVolumeSize>())
-        cluster_.layout.enforce_volume_size = enforce->enabled;
+        cluster_.layout->enforce_volume_size = enforce->enabled;
     if (const auto* set = command.get_if<api::SetRemoteStore>()) {
         using enum api::FaultKind;
         for (const auto& [key, fault] : std::map(faults_))

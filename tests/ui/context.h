@@ -1,6 +1,7 @@
 #pragma once
 // A running cluster context with topics over a FakeSession, and input helpers for page tests.
 
+#include "api/rows/layout.h"
 #include "rig.h"
 #include "support/checks.h"
 #include "ui/core/panes/cluster_context.h"

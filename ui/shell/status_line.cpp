@@ -1,5 +1,6 @@
 #include "ui/shell/status_line.h"
 
+#include "api/rows/layout.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"

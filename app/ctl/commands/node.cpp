@@ -5,6 +5,7 @@
 #include "api/commands/metadata_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/storage_commands.h"
+#include "api/rows/layout.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/listeners.h"

@@ -3,6 +3,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/session_commands.h"
+#include "api/rows/layout.h"
 #include "app/ctl/commands/quota.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/scenarios/cluster_observer.h"
@@ -124,7 +125,7 @@ std::string ScenarioRun::unmet_need() const {
     if (needs(command) && !application_) return "This scenario needs the application's command.";
     if (needs(azs) && session_.rows().azs.size() < 3) return "This scenario needs a cluster with three AZs.";
     if (!call_.has("--data-dir") || scenario_.broker_config.empty()) return {};
-    auto actual = session_.rows().cluster.layout.broker_config;
+    auto actual = session_.rows().cluster.layout->broker_config;
     const auto described =
         session_.request<api::ConfigResponse>(api::DescribeConfig{{api::ConfigResource::all_brokers, {}}});
     if (!described) return described.error().detail;
@@ -293,7 +294,7 @@ void ScenarioRun::define_variables() {
     steps_.define("BROKER", std::to_string(broker.id));
     const auto share = static_cast<std::int64_t>(observer_.main_traffic().bytes_rate) / std::ssize(brokers);
     steps_.define("LOW_RATE", std::to_string(std::clamp<std::int64_t>(share / 5, 10, 2000)));
-    auto azs = session_.rows().cluster.layout.azs;
+    auto azs = session_.rows().cluster.layout->azs;
     std::ranges::stable_partition(azs, [&](const auto& az) { return az.name == broker.az; });
     for (std::size_t i = 0; i < 3; ++i)
         steps_.define(fmt::format("AZ{}", i + 1), i < azs.size() ? azs[i].name : "");
@@ -549,7 +550,7 @@ void ScenarioRun::judge(bool is_complete) {
 }
 
 ScenarioResult ScenarioRun::run() {
-    if (!session_.rows().cluster.layout.broker_config.contains("broker.session.timeout.ms"))
+    if (!session_.rows().cluster.layout->broker_config.contains("broker.session.timeout.ms"))
         result_.warning = "This cluster detects failures faster than Kafka, so an application that passes "
                           "here can fail on MSK. Start it with --timings kafka.";
     print_start(call_, result_);

@@ -1,5 +1,7 @@
 #include "api/analysis/disk_forecast.h"
 
+#include "api/rows/layout.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
@@ -64,7 +66,7 @@ double seconds_to_fill(std::vector<ReplicaGrowth> replicas, double free) {
 
 DiskForecast forecast_disks(const RowStore& rows, const std::function<double(const PartitionRow&)>& rate_of) {
     using Outcome = DiskForecast::Outcome;
-    const double check_seconds = retention_check_seconds(rows.cluster.layout);
+    const double check_seconds = retention_check_seconds(*rows.cluster.layout);
     std::map<std::int32_t, std::vector<ReplicaGrowth>> by_broker;
     for (const auto& [key, partition] : rows.partitions) {
         const double rate = rate_of(partition);

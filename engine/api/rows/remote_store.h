@@ -2,11 +2,15 @@
 // Rules for the settings of a local cluster's remote store. Pure functions; any thread. Source: decision
 // 0104.
 
-#include "api/rows/layout.h"
+#include "api/rows/tiered_storage.h"
+
+#include <optional>
 
 namespace api {
 
+struct ClusterLayout;
 struct ClusterResources;
+struct LayoutProblem;
 
 /// Kafka's switch for tiered storage. Nodes derive it from ClusterLayout::tiered_storage.
 inline constexpr const char* remote_storage_system_key = "remote.log.storage.system.enable";

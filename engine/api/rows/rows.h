@@ -6,8 +6,10 @@
 #include "api/rows/faults.h"
 #include "api/rows/feature_rows.h"
 #include "api/rows/findings.h"
-#include "api/rows/layout.h"
+#include "api/rows/indirect_layout.h"
 #include "api/rows/security.h"
+#include "api/rows/tiered_storage.h"
+#include "base/result.h"
 #include "base/types.h"
 #include "base/uuid.h"
 
@@ -70,7 +72,7 @@ struct ClusterRow {
     std::int32_t max_replication_factor = 1; ///< The largest value that the engine accepts.
     std::optional<MaintenanceProgress> maintenance;
     std::string control_socket;    ///< The path that `ripariumctl` connects to; empty while stopped.
-    ClusterLayout layout;          ///< The current layout, including brokers added or removed at runtime.
+    IndirectLayout layout;         ///< The current layout, including brokers added or removed at runtime.
     std::vector<Finding> findings; ///< From the last start.
     bool addresses_taken = false;  ///< The start failed in a way that StartCluster::new_addresses would fix.
     /// Nodes that run with old listeners or settings until they restart.

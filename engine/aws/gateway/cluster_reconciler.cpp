@@ -115,7 +115,7 @@ std::optional<std::int32_t> ClusterReconciler::missing_broker() const {
 void ClusterReconciler::merge_manual_changes(msk::ClusterInfo& info) const {
     if (!is_running() || !info.provisioned) return;
     msk::Provisioned& provisioned = *info.provisioned;
-    api::ClusterLayout layout = rows_.cluster.layout;
+    api::ClusterLayout layout = *rows_.cluster.layout;
     layout.listeners.reach = rows_.cluster.security.plan.reach; // The layout's reach may be blocked.
     msk::update_from_layout(provisioned, layout);
     if (const bool open = rows_.cluster.watch.open_monitoring; open != provisioned.has_open_monitoring())
@@ -408,7 +408,7 @@ void ClusterReconciler::push_storage_limits(const std::shared_ptr<void>& hold) {
                          if (response.is<api::Failed>()) sent.reset();
                      });
     };
-    const api::ClusterLayout& layout = rows_.cluster.layout;
+    const api::ClusterLayout& layout = *rows_.cluster.layout;
     const bool enforce = gateway_.store().settings.enforce_volume_size,
                strict = gateway_.store().settings.strict;
     if (std::exchange(sent_volume_limit_, enforce).value_or(layout.enforce_volume_size) != enforce)

@@ -69,7 +69,7 @@ bool must_wait_for_health(const api::Command& command, const api::RowStore& rows
 } // namespace
 
 std::deque<api::Command> ClusterReconciler::settings_commands(const msk::Properties& wanted) {
-    const auto& now = rows_.cluster.layout.broker_config;
+    const auto& now = rows_.cluster.layout->broker_config;
     api::AlterConfig roll{.owner = {api::ConfigResource::all_brokers, {}}, .at_start = true};
     for (const auto& [key, value] : entry().settings)
         if (now.contains(key) && !wanted.contains(key)) roll.changes[key] = std::nullopt;
@@ -91,7 +91,7 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
     RIPARIUM_ASSERT(entry().work, "only pending work has stages");
     const PendingWork& work = *entry().work;
     const msk::Provisioned wanted = work.wanted.value_or(msk::Provisioned()); // Serverless has none.
-    const api::ClusterLayout& layout = rows_.cluster.layout;
+    const api::ClusterLayout& layout = *rows_.cluster.layout;
     if (stage == Stage::brokers) {
         std::deque<api::Command> commands = add_broker_commands(layout, wanted);
         for (const std::int32_t id : work.leaving_brokers)

@@ -4,6 +4,7 @@
 #include "aws/gateway/replicator.h"
 
 #include "api/acl_text.h"
+#include "api/rows/layout.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "base/topics/service_topics.h"
@@ -47,8 +48,8 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
     metadata::KafkaRelease target;
     bool is_target_tiered = false;
     if (const auto both = ends()) {
-        is_target_tiered = both->target->rows().cluster.layout.tiered_storage.has_value();
-        const auto& config = both->target->rows().cluster.layout.broker_config;
+        is_target_tiered = both->target->rows().cluster.layout->tiered_storage.has_value();
+        const auto& config = both->target->rows().cluster.layout->broker_config;
         target = metadata::release_of(metadata::StaticConfig(config.begin(), config.end()));
     }
     // The target would reject the whole topic for a key that its Kafka version lacks.

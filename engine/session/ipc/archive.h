@@ -2,6 +2,7 @@
 // Encodes structs member by member with Boost.PFR. One thread at a time. Source: decision 0042.
 
 #include "api/rows/faults.h"
+#include "api/rows/indirect_layout.h"
 #include "base/uuid.h"
 #include "serde/filter.h"
 #include "serde/schema/schema_cache.h"
@@ -84,6 +85,7 @@ public:
     void transfer(api::Command& command);
     void transfer(api::ResponseBody& response);
     void transfer(api::FeatureRows& rows);
+    void transfer(api::IndirectLayout& layout);
     void transfer(std::shared_ptr<const serde::Filter>& filter);
     void transfer(serde::ResolvedSchemaPtr& schema);
 

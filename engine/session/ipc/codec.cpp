@@ -1,6 +1,7 @@
 #include "session/ipc/codec.h"
 
 #include "api/commands/all_commands.h"
+#include "api/rows/layout.h"
 #include "base/crc32c.h"
 #include "base/extensions.h"
 #include "session/ipc/archive.h"
@@ -52,6 +53,10 @@ void Archive::transfer(api::ResponseBody& response) {
 
 void Archive::transfer(api::FeatureRows& rows) {
     for (const auto transfer_one : all_message_types().rows) (this->*transfer_one)(rows);
+}
+
+void Archive::transfer(api::IndirectLayout& layout) {
+    transfer(*layout);
 }
 
 /// A filter is sent as its source text. The receiver reads the schema files itself.

@@ -3,6 +3,7 @@
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/session_commands.h"
+#include "api/rows/layout.h"
 #include "session/ipc/codec.h"
 
 #include <fmt/format.h>
@@ -114,7 +115,7 @@ void ServedCluster::disconnect(std::string why, api::ClusterState state) {
                 .layout = row_.layout};
         if (disconnect_reason_ == server_died_message) row_.watch.warnings = {server_died_message};
         feed_.reset();
-        for (const api::AzLayout& az : row_.layout.azs) {
+        for (const api::AzLayout& az : row_.layout->azs) {
             feed_.put(api::AzRow{az.name});
             for (const api::BrokerLayout& broker : az.brokers)
                 feed_.put(api::BrokerRow{.id = broker.id, .az = az.name, .disk_size = broker.storage_bytes});

@@ -65,7 +65,7 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
         layout = previous;
         return saved;
     }
-    change(row.layout);
+    change(*row.layout);
     return {};
 }
 

@@ -1,5 +1,6 @@
 #include "api/analysis/disk_forecast.h"
 
+#include "api/rows/layout.h"
 #include "support/test_program.h"
 
 namespace {
@@ -9,7 +10,7 @@ using DiskOutcome = api::DiskForecast::Outcome;
 /// Two brokers with 1,000,000 free bytes each, which check retention every second.
 api::RowStore two_empty_disks() {
     api::RowStore rows;
-    rows.cluster.layout.broker_config["log.retention.check.interval.ms"] = "1000";
+    rows.cluster.layout->broker_config["log.retention.check.interval.ms"] = "1000";
     for (const std::int32_t id : {1, 2}) rows.brokers[{id}] = {.id = id, .disk_size = 1'000'000};
     return rows;
 }

@@ -130,7 +130,7 @@ private slots:
             VERIFY_HOLDS(watch.ask(api::RemoveBroker{1}), api::Done);
             QVERIFY(watch.wait_for([&] { return !watch.brokers.contains(1); }));
             addresses = broker_addresses(watch);
-            QCOMPARE(watch.cluster.layout.azs[0].brokers.size(), std::size_t{3});
+            QCOMPARE(watch.cluster.layout->azs[0].brokers.size(), std::size_t{3});
         }
         local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
         Watcher watch(session);

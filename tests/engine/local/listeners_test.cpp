@@ -140,7 +140,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(watch.cluster.security.plan.reach, api::ListenerReach::machine);
-        QCOMPARE(watch.cluster.layout.listeners.reach, api::ListenerReach::containers);
+        QCOMPARE(watch.cluster.layout->listeners.reach, api::ListenerReach::containers);
     }
 
     void a_stopped_cluster_with_an_unapproved_link_changes_no_setting() {

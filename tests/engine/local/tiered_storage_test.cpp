@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
         VERIFY_HOLDS(watcher.ask(api::SetRemoteStore{api::RemoteStoreState::slow}), api::Failed);
         QCOMPARE_NE(enable(path("shop.data/nodes.json/unwritable")), "");
-        QVERIFY(!watcher.cluster.layout.tiered_storage);
+        QVERIFY(!watcher.cluster.layout->tiered_storage);
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
         QCOMPARE(enable(path("store")), "");
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
@@ -121,7 +121,7 @@ private slots:
         fs::copy(path("shop.data"), path("copy.data"), fs::copy_options::recursive);
         QCOMPARE(local::delete_cluster_files({}, path("copy.data")).value(),
                  std::vector<std::string>{"remote-segments-not-deleted.txt"});
-        check_approved_copy(watcher.cluster.layout);
+        check_approved_copy(*watcher.cluster.layout);
         QVERIFY(!fs::is_empty(path("store") / watcher.cluster.cluster_id));
 
         // An outdated backup spares them too, although the original is no longer at its path.

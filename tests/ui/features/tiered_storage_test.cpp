@@ -86,7 +86,7 @@ private slots:
         QVERIFY(shows(*dialog, u"read-only"_s));
         press(*dialog, u"Enable"_s);
         api::ClusterRow row = it.cluster->bridge().cluster();
-        row.layout.tiered_storage.emplace();
+        row.layout->tiered_storage.emplace();
         row.maintenance = api::MaintenanceProgress{.done = 2, .total = 6};
         it.session->next.cluster = row;
         it.drain();

@@ -1,6 +1,7 @@
 #include "ui/core/models/problem_text.h"
 
 #include "api/commands/fault_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/access_text.h"
 #include "ui/core/models/event_text.h"
@@ -117,7 +118,7 @@ void describeVolumeProblem(const api::Problem& problem, const api::ClusterRow& c
     } else {
         out.title = Problems::tr("The disk of %1 is nearly full or over capacity").arg(node);
         out.detail =
-            cluster.layout.enforce_volume_size || cluster.external
+            cluster.layout->enforce_volume_size || cluster.external
                 ? Problems::tr("increase storage or reduce retention before the broker refuses writes")
                 : Problems::tr(
                       "increase storage or reduce retention; unlike MSK, the broker keeps accepting records");

@@ -4,6 +4,7 @@
 #include <QFileInfo>
 
 #include "api/commands/security_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/lag_history.h"
@@ -15,9 +16,9 @@
 
 namespace ui {
 
-ClusterContext::ClusterContext(QString key, api::ClusterLayout layout, QString dataDir,
+ClusterContext::ClusterContext(QString key, const api::ClusterLayout& layout, QString dataDir,
                                std::unique_ptr<api::Session> session, Navigator& navigator, QObject* parent)
-    : QObject(parent), key_(std::move(key)), dataDir_(std::move(dataDir)), layout_(std::move(layout)),
+    : QObject(parent), key_(std::move(key)), dataDir_(std::move(dataDir)), layout_(layout),
       navigator_(navigator), bridge_(std::make_unique<SessionBridge>(std::move(session))) {
     installConfirmationPrompt(*this);
 
@@ -34,7 +35,7 @@ ClusterContext::~ClusterContext() {
 
 QString ClusterContext::name() const {
     const std::string& reported = bridge_->cluster().name;
-    const QString name = QString::fromStdString(reported.empty() ? layout_.name : reported);
+    const QString name = QString::fromStdString(reported.empty() ? layout_->name : reported);
     // A cluster without a document is named after its preset, so add the folder name to distinguish it.
     const QString folder = QFileInfo(dataDir_).completeBaseName();
     return document_ != dataDir_ || folder.isEmpty() || folder == name || isLabFolder(dataDir_)
@@ -43,8 +44,8 @@ QString ClusterContext::name() const {
 }
 
 const api::ClusterLayout& ClusterContext::layout() const {
-    const api::ClusterLayout& reported = bridge_->cluster().layout;
-    return reported.azs.empty() ? layout_ : reported;
+    const api::ClusterLayout& reported = *bridge_->cluster().layout;
+    return reported.azs.empty() ? *layout_ : reported;
 }
 
 api::ClusterState ClusterContext::state() const {

@@ -4,7 +4,7 @@
 
 #include "api/commands/lifecycle_commands.h"
 #include "api/contexts/context.h"
-#include "api/rows/layout.h"
+#include "api/rows/indirect_layout.h"
 #include "ui/core/bridge/account_link.h"
 #include "ui/core/bridge/desktop_keyring.h"
 #include "ui/core/bridge/session_bridge.h"
@@ -20,7 +20,7 @@ namespace ui {
 class ClusterContext : public QObject {
     Q_OBJECT
 public:
-    ClusterContext(QString key, api::ClusterLayout layout, QString dataDir,
+    ClusterContext(QString key, const api::ClusterLayout& layout, QString dataDir,
                    std::unique_ptr<api::Session> session, Navigator& navigator, QObject* parent = nullptr);
     ~ClusterContext() override;
 
@@ -85,7 +85,7 @@ private:
     QString key_;
     QString document_;
     QString dataDir_;
-    api::ClusterLayout layout_;
+    api::IndirectLayout layout_;
     DesktopKeyring keyring_;
     AccountLink* account_ = new AccountLink({}, this);
     Navigator& navigator_;

@@ -1,5 +1,6 @@
 #include "ui/features/dashboards/chart_set.h"
 
+#include "api/rows/layout.h"
 #include "base/enum_names.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/external_metrics.h"

@@ -1,5 +1,6 @@
 #include "ui/features/dashboards/missing_metric.h"
 
+#include "api/rows/layout.h"
 #include "metrics/external_metrics.h"
 #include "ui/core/style/format.h"
 
@@ -17,7 +18,7 @@ struct MissingMetricText {
 
 QString missingMetricReason(const api::ClusterRow& cluster, const api::Selection& what) {
     using enum metrics::MissingMetric::Cause;
-    if (!cluster.external && !cluster.layout.tiered_storage && what.metric.starts_with("Remote"))
+    if (!cluster.external && !cluster.layout->tiered_storage && what.metric.starts_with("Remote"))
         return MissingMetricText::tr("Tiered storage is off. Enable it on the Storage page.");
     const auto missing = cluster.external ? metrics::explain_missing(what, *cluster.external) : std::nullopt;
     if (!missing) return {};

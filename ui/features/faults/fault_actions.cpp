@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/storage_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialog_frame.h"

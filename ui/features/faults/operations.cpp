@@ -1,6 +1,7 @@
 #include "ui/features/faults/operations.h"
 
 #include "api/commands/security_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/reasons.h"

@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
@@ -106,7 +107,7 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return;
     case Remedy::restart: {
         const api::ClusterRow& row = cluster.bridge().cluster();
-        api::ListenerPlan plan = row.layout.listeners;
+        api::ListenerPlan plan = row.layout->listeners;
         // Keep the current value: requesting a blocked one would approve it.
         plan.reach = row.security.plan.reach;
         submitOrReport(cluster, api::SwitchListeners{plan}, window);

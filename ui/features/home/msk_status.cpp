@@ -1,5 +1,6 @@
 #include "ui/features/home/msk_status.h"
 
+#include "api/rows/layout.h"
 #include "aws/types/kafka.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
@@ -63,7 +64,7 @@ private:
     /// A cluster that was created in the window has no Kafka version of its own, and gets no caption.
     QString captionOf(const aws::kafka::Cluster& info) const {
         if (info.serverless.is_set()) return u"Amazon MSK Serverless"_s;
-        const auto& config = cluster_.bridge().cluster().layout.broker_config;
+        const auto& config = cluster_.bridge().cluster().layout->broker_config;
         if (!info.provisioned.is_set() || !config.contains("riparium.kafka.version")) return {};
         return tr("Amazon MSK Provisioned, Apache Kafka %1")
             .arg(qt(*info.provisioned->current_broker_software_info->kafka_version));

@@ -1,5 +1,6 @@
 #include "ui/features/msk/identities_page.h"
 
+#include "api/rows/layout.h"
 #include "aws/types/iam.h"
 #include "aws/types/kafka.h"
 #include "ui/core/editors/copy_field.h"

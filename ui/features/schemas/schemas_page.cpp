@@ -1,5 +1,6 @@
 #include "ui/features/schemas/schemas_page.h"
 
+#include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
 #include "ui/features/schemas/infer_dialog.h"
 #include "ui/features/schemas/registry_access.h"

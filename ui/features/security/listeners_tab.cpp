@@ -1,5 +1,6 @@
 #include "ui/features/security/listeners_tab.h"
 
+#include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/models/security_text.h"

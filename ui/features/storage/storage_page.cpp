@@ -2,6 +2,7 @@
 
 #include "api/analysis/figures.h"
 #include "api/commands/storage_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -141,7 +142,7 @@ void StoragePage::showSettings() {
 
 void StoragePage::showProgress() {
     const api::ClusterRow& row = cluster_.bridge().cluster();
-    if (row.layout.tiered_storage != pendingStore_ || !row.maintenance)
+    if (row.layout->tiered_storage != pendingStore_ || !row.maintenance)
         return banner_->progress(tr("Setting up the remote store…"));
     if (storeDialog_) storeDialog_->accept(); // The store has passed its check.
     banner_->progress(tr("Restarting the nodes one at a time: %1 of %2 done")

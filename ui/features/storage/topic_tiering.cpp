@@ -1,6 +1,7 @@
 #include "ui/features/storage/topic_tiering.h"
 
 #include "api/commands/config_commands.h"
+#include "api/rows/layout.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialog_frame.h"

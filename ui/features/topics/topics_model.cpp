@@ -1,6 +1,7 @@
 #include "ui/features/topics/topics_model.h"
 
 #include "api/analysis/figures.h"
+#include "api/rows/layout.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/quantity.h"
@@ -234,7 +235,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
     case records:
         return tr("Records");
     case size:
-        return bridge_.cluster().layout.tiered_storage ? tr("Local + remote") : tr("Size");
+        return bridge_.cluster().layout->tiered_storage ? tr("Local + remote") : tr("Size");
     case rate:
         return tr("In");
     case retention:

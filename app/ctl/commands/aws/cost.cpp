@@ -39,9 +39,9 @@ base::Result<CostBasis> read_cost_basis(const api::ClusterRow& cluster) {
     }
     if (!basis.provisioned) {
         basis.provisioned.emplace().instance_type = "kafka.m5.large";
-        basis.provisioned->subnets.resize(cluster.layout.azs.size());
+        basis.provisioned->subnets.resize(cluster.layout->azs.size());
     }
-    msk::update_from_layout(*basis.provisioned, cluster.layout);
+    msk::update_from_layout(*basis.provisioned, *cluster.layout);
     return basis;
 }
 

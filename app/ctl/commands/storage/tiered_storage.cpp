@@ -26,7 +26,7 @@ namespace {
 int tiered_storage_enable(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
-    const auto current = cluster.rows().cluster.layout.tiered_storage;
+    const auto current = cluster.rows().cluster.layout->tiered_storage;
     if (!current &&
         !confirm(call,
                  "This restarts the nodes one at a time, and cannot be undone.\nEnable tiered storage?"))

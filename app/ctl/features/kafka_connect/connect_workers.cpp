@@ -1,5 +1,6 @@
 // ripariumctl connect enable, disable, workers and logs: the Kafka Connect workers of a local cluster.
 
+#include "api/rows/layout.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -34,7 +35,7 @@ int connect_enable(const Invocation& call) {
         return exit_failed; // The rows arrive with it.
     const auto workers = positive_int_option(
         call, "--workers",
-        std::max(1, session.rows().cluster.layout.features.count(api::connect_workers_setting)));
+        std::max(1, session.rows().cluster.layout->features.count(api::connect_workers_setting)));
     if (!workers) return exit_usage;
     if (!session.send_request(api::EnableConnect{*workers}) || !await_default_workers(session))
         return exit_failed;

@@ -39,7 +39,7 @@ int sql_enable(const Invocation& call) {
         return exit_failed; // The rows arrive with it.
     const auto servers = positive_int_option(
         call, "--servers",
-        std::max(1, session.rows().cluster.layout.features.count(api::sql_servers_setting)));
+        std::max(1, session.rows().cluster.layout->features.count(api::sql_servers_setting)));
     if (!servers) return exit_usage;
     if (!scale_sql_servers(session, *servers)) return exit_failed;
     const api::SqlRow& row = session.rows().cluster.features.get<api::SqlRow>();

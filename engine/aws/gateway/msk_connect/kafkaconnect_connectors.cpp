@@ -1,4 +1,5 @@
 // MSK Connect's connectors and their operations. msk_connect/connect_reconciler.h carries them out.
+#include "api/rows/layout.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/msk_connect/connect_reconciler.h"
@@ -145,7 +146,7 @@ void resolve_worker_azs(const Call& call, const aws::kafkaconnect::Vpc& vpc, Con
     const std::vector<std::string>& subnets = *vpc.subnets;
     resolve_network(call, subnets, *vpc.security_groups);
     if (!subnets.empty()) connector.placement = {subnets.front(), *vpc.security_groups};
-    const auto& azs = call.gateway.reconciler(connector.cluster_arn)->rows().cluster.layout.azs;
+    const auto& azs = call.gateway.reconciler(connector.cluster_arn)->rows().cluster.layout->azs;
     const std::vector<std::string> zones = zone_ids_of(call, subnets);
     const auto indexes = call.store().ec2.all_subnet_azs();
     for (std::size_t i = 0; i < zones.size() && !azs.empty(); ++i) {

@@ -239,7 +239,7 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
     const std::vector<std::string>& subnets = provisioned.subnets;
     std::vector<aws::kafka::NodeInfo> all;
     for (const auto& [key, broker] : rows.brokers) {
-        const auto& azs = rows.cluster.layout.azs;
+        const auto& azs = rows.cluster.layout->azs;
         const auto az =
             static_cast<std::size_t>(std::ranges::find(azs, broker.az, &api::AzLayout::name) - azs.begin());
         std::string arn = fmt::format("{}/{}", info.arn, broker.id);

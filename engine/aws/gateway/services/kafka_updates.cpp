@@ -80,8 +80,8 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
     for (const auto& [key, partition] : rows.partitions)
         if (!key.topic.starts_with("__")) busy.insert(partition.replicas.begin(), partition.replicas.end());
     std::vector<std::int32_t> leaving;
-    for (const api::AzLayout& az : rows.cluster.layout.azs) {
-        std::int64_t surplus = std::ssize(az.brokers) - target / std::ssize(rows.cluster.layout.azs);
+    for (const api::AzLayout& az : rows.cluster.layout->azs) {
+        std::int64_t surplus = std::ssize(az.brokers) - target / std::ssize(rows.cluster.layout->azs);
         for (auto broker = az.brokers.rbegin(); broker != az.brokers.rend() && surplus > 0; ++broker)
             if (!busy.contains(broker->id)) leaving.emplace_back(broker->id), --surplus;
         if (surplus > 0)

@@ -292,7 +292,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
     if (info.provisioned && !info.provisioned->encryption.kms_key.empty())
         plan.remarks.emplace_back("The volumes are encrypted with a local key. Specify one of your KMS keys "
                                   "for encryption at rest, or MSK uses an AWS managed key.");
-    plan.settings = reconciler.rows().cluster.layout.broker_config;
+    plan.settings = reconciler.rows().cluster.layout->broker_config;
     const msk::Tool tool = *base::parse_enum<msk::Tool>(msk::tool_names, in.tool);
     return call.send_command(
         std::move(requests),

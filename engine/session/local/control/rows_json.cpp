@@ -148,8 +148,8 @@ void add_derived(json::object& object, const api::ClusterRow& row) {
     add_if_set(object, "default_port_problem", row.default_port.problem);
     for (const api::ServiceStatus& service : row.features.statuses()) add_service_json(object, service);
     add_if_set(object, "remote_store", remote_store_location(row));
-    add_if_set(object, "enforce_volume_size", row.layout.enforce_volume_size);
-    add_if_set(object, "automatic_recovery", row.layout.automatic_recovery);
+    add_if_set(object, "enforce_volume_size", row.layout->enforce_volume_size);
+    add_if_set(object, "automatic_recovery", row.layout->automatic_recovery);
     if (!row.recoveries.empty()) add_member(object, "recoveries", row.recoveries);
     add_if_set(object, "security_groups", row.security.security_groups);
     add_if_set(object, "ingress_rules", row.security.ingress_rules);
@@ -354,7 +354,7 @@ json::object external_json(const api::ExternalRow& row, std::int64_t now_ms) {
 } // namespace
 
 std::string remote_store_location(const api::ClusterRow& row) {
-    const auto& store = row.layout.tiered_storage;
+    const auto& store = row.layout->tiered_storage;
     if (!store) return {};
     if (!store->location.empty()) return api::remote_store_text(*store);
     return (std::filesystem::path(row.data_dir) / remote_storage_folder).string();
