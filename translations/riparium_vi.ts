@@ -22313,6 +22313,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::UserDialog</name>
     <message>
+        <source>Reading the existing users…</source>
+        <translation>Đang đọc danh sách người dùng…</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the user exists: %1 Open this dialog again to retry.</source>
+        <translation>Không thể kiểm tra người dùng đã tồn tại hay chưa: %1 Hãy mở lại hộp thoại này để thử lại.</translation>
+    </message>
+    <message>
         <source>Add user</source>
         <translation>Thêm người dùng</translation>
     </message>

@@ -187,6 +187,7 @@ private slots:
         click(f.find<QPushButton>("addUser"));
         auto* dialog = f.window().findChild<ui::UserDialog*>();
         QVERIFY(QTest::qWaitForWindowActive(dialog));
+        support::settle(f);
         QTest::keyClicks(dialog->focusWidget(), u"carol"_s);
         click(named<QComboBox>(*dialog, u"Access to topic"_s)->lineEdit());
         QTest::keyClicks(dialog->focusWidget(), u"payments"_s);
@@ -204,6 +205,7 @@ private slots:
     void a_user_whose_acls_are_refused_is_reported_as_added() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
+        rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{});
         dialog.show();
         named<QComboBox>(dialog, u"Access to topic"_s)->setEditText(u"orders"_s);
         named<QComboBox>(dialog, u"Role"_s)->setCurrentIndex(1);
@@ -337,6 +339,20 @@ private slots:
         QVERIFY(isOldAfter(api::Failed{}));
         QVERIFY(!isOldAfter(api::UsersResponse{}));
     }
+    void no_user_is_added_while_the_existing_users_are_unknown() {
+        SecurityPageFixture rig;
+        ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
+        dialog.show();
+        named<QComboBox>(dialog, u"Access to topic"_s)->setEditText(u"orders"_s);
+
+        dialog.submit();
+        QCOMPARE(rig.sent<api::SetUser>().size(), std::size_t{0});
+
+        rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::Failed{});
+        dialog.submit();
+        QCOMPARE(rig.sent<api::SetUser>().size(), std::size_t{0});
+        QVERIFY(showsText(dialog, u"Cannot check whether the user exists"_s));
+    }
     void adding_a_user_does_not_replace_an_existing_password() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
@@ -385,6 +401,7 @@ private slots:
     void a_user_is_added_with_a_password_that_is_hard_to_guess() {
         SecurityPageFixture rig;
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
+        rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{});
         dialog.show();
         QCOMPARE(ui::strengthOf(dialog.password()), ui::Strength::strong);
         QCOMPARE_NE(ui::makePassword(), ui::makePassword());

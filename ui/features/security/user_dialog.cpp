@@ -32,9 +32,23 @@ UserDialog::UserDialog(ClusterContext& cluster, const QString& user, const QStri
     setSubmit(isNew ? tr("Add user") : tr("Set password"), [this] { save(); });
     if (!isNew) return;
     if (securityDisabledReason(cluster, &api::SecurityCapabilities::acls).isEmpty()) addTopicAccess();
-    cluster.bridge().submit(api::DescribeUsers{}, this, [this](const api::ResponseBody& response) {
-        if (const auto* result = response.get_if<api::UsersResponse>())
+    loadExistingUsers();
+}
+
+/// Kafka has one request to create a user and to replace a password, so the dialog must know the users first.
+void UserDialog::loadExistingUsers() {
+    whyUsersAreUnknown_ = tr("Reading the existing users…");
+    addRule([this] { return whyUsersAreUnknown_; });
+
+    cluster_.bridge().submit(api::DescribeUsers{}, this, [this](const api::ResponseBody& response) {
+        if (const auto* result = response.get_if<api::UsersResponse>()) {
             for (const api::User& it : result->users) existingUsers_ << qt(it.name);
+            whyUsersAreUnknown_.clear();
+        } else if (const auto* failed = response.get_if<api::Failed>()) {
+            whyUsersAreUnknown_ =
+                tr("Cannot check whether the user exists: %1 Open this dialog again to retry.")
+                    .arg(failureMessage(*failed));
+        }
         validate();
     });
 }

@@ -19,6 +19,7 @@ public:
     QString password() const { return password_->text(); }
 
 private:
+    void loadExistingUsers();
     void addPassword();
     void addTopicAccess();
     void save();
@@ -27,6 +28,7 @@ private:
     ClusterContext& cluster_;
     QString user_;
     QStringList existingUsers_;
+    QString whyUsersAreUnknown_; ///< Empty once the cluster has listed them.
     QLineEdit *name_, *password_;
     Choice* mechanism_;
     AclPreview* access_ = nullptr; ///< Null unless the user is new and ACLs can be added.
