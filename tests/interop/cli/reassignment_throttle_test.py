@@ -42,6 +42,18 @@ class InterruptedReassignments(unittest.TestCase):
         process.terminate()
         self.assertIn('may keep a throttle', process.communicate(timeout=60)[1])
 
+    def test_a_plan_reports_that_the_reassignments_cannot_be_listed(self):
+        document = pathlib.Path(self.enterContext(Folder()), 'dump.yaml')
+        document.write_text(self.server.ctl('dump'))
+        self.start_move('--data-dir', self.server.ready['data_dir'])
+        self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'describe', '--cluster')
+
+        command = [CTL, 'apply', '-f', document, '--dry-run', '-b', self.server.bootstrap]
+        plan = subprocess.run(command, capture_output=True, text=True)
+
+        self.assertIn('does not list the reassignments', plan.stderr, plan.stdout)
+        self.assertEqual(plan.returncode, 1)
+
     def test_a_removed_broker_is_no_failure(self):
         self.server.ctl('broker', 'add', 'a')
         self.server.ctl('topic', 'create', 'empty:1:1')

@@ -101,6 +101,14 @@ base::Result<> ResourceReconciler::check_readable() const {
         return base::Error(error, api::located_message(desired_, type, {}, {}, message));
     }
     if (!desired_.topics) return {};
+
+    // The reassignments are listed only if a topic seems to have more replicas than it declares.
+    if (const auto& error = current_.reassignments_error; error && !command_.tolerate_drift) {
+        return base::Error(*error, uncertain_factors_message(*error) +
+                                       ". Check the controllers and the Describe permission on the cluster, "
+                                       "or omit replication_factor.");
+    }
+
     for (const api::TopicSpec& topic : *desired_.topics) {
         const auto found = current_.unreadable_configs.find(topic.name);
         if (found == current_.unreadable_configs.end() || (topic.config.empty() && !command_.prune)) continue;

@@ -262,6 +262,11 @@ std::string unavailable_message(api::ResourceType type, const base::Error& error
                        kafka::name(error.code), error.detail, error.detail.ends_with('.') ? "" : ".");
 }
 
+std::string uncertain_factors_message(const base::Error& error) {
+    return "The replication factors are uncertain, because the controller does not list the reassignments: " +
+           error.with_name();
+}
+
 Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterClient& client,
                                                                api::DumpResources) {
     const std::vector<std::string> no_topics;
@@ -280,10 +285,7 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
         api::add_unread_part(dump, api::DumpGap::Part::resources, error, unavailable_message(type, error));
     add_unread_configs(dump, snapshot->unreadable_configs);
     if (const auto& error = snapshot->reassignments_error)
-        api::add_unread_part(dump, api::DumpGap::Part::resources, *error,
-                             "The replication factors are uncertain, because the controller does not list "
-                             "the reassignments: " +
-                                 error->with_name());
+        api::add_unread_part(dump, api::DumpGap::Part::resources, *error, uncertain_factors_message(*error));
     find_foreign_configs(dump);
 
     api::DescribeConfig of_brokers;

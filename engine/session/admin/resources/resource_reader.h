@@ -32,6 +32,9 @@ client::Awaitable<base::Result<ResourceSnapshot>> read_resources(client::Cluster
 /// Says which list is unavailable, with Kafka's error.
 std::string unavailable_message(api::ResourceType type, const base::Error& error);
 
+/// Explains ResourceSnapshot::reassignments_error.
+std::string uncertain_factors_message(const base::Error& error);
+
 client::Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterClient& client,
                                                                        api::DumpResources command);
 
