@@ -11,6 +11,7 @@
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/replicator.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/service_sessions.h"
 #include "aws/gateway/services/unsupported_parameters.h"
 #include "aws/gateway/shape.h"
 #include "aws/gateway/upstream/broker_log_delivery.h"
@@ -20,9 +21,9 @@
 #include "aws/gateway/upstream/upstream.h"
 #include "base/assert.h"
 #include "base/log.h"
-#include "platform/shutdown.h"
 #include "kafka/iam/cluster_access.h"
 #include "platform/private_files.h"
+#include "platform/shutdown.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/secrets.h"
@@ -36,6 +37,11 @@ constexpr const char* store_file = local::account_store_file;
 
 base::Error account_open_error(std::string message) {
     return {base::ErrorCategory::invalid_argument, std::move(message)};
+}
+
+base::Result<iam::IdentityStore> updated_identities(AccountStore& store) {
+    update_service_sessions(store);
+    return iam::IdentityStore::from_json(base::to_json(store.iam));
 }
 
 } // namespace
@@ -128,7 +134,7 @@ base::Result<> AwsGateway::load_store() {
         return account_open_error(
             "Unknown access keys cannot act as the root when the endpoint is reachable from "
             "other machines: switch \"any credentials\" off.");
-    auto directory = iam::IdentityStore::from_json(base::to_json(store_.iam));
+    auto directory = updated_identities(store_);
     if (!directory) return account_open_error(fmt::format("{}: {}", file.string(), directory.error().detail));
     identity_store_ = std::move(*directory);
     return {};
@@ -181,8 +187,13 @@ void AwsGateway::save_progress() {
         base::log::warn("gateway", "{}", saved.error().detail);
 }
 
+void AwsGateway::end_orphaned_sessions() {
+    identity_store_ = *updated_identities(store_); // The last commit accepted the same policies.
+    cluster_access_.clear();
+}
+
 void AwsGateway::commit() {
-    auto directory = iam::IdentityStore::from_json(base::to_json(store_.iam));
+    auto directory = updated_identities(store_);
     const auto saved = directory ? save() : directory.error();
     if (!saved)
         throw ApiError{

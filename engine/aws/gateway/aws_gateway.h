@@ -53,6 +53,8 @@ public:
     std::shared_ptr<const iam::ClusterAccess> cluster_access(const std::string& arn);
     /// Saves the reconcilers' changes. If the write fails, they stay in memory and it is retried later.
     void save_progress();
+    /// Ends the role sessions of what a reconciler has erased. The clusters learn of it at the next tick.
+    void end_orphaned_sessions();
 
     /// Logs a message and adds it to the journal that the UI shows.
     void add_note(std::string_view operation, const std::string& message);

@@ -46,6 +46,8 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
     for (const auto& key : object_at(document, "root.keys"))
         directory.keys_[key.key()] = {std::string(root_arn), text_of(key.value()), std::nullopt};
     for (const std::string& key : base::texts_at(document, "deletedKeys")) directory.keys_[key] = {};
+    for (const auto& session : object_at(document, "serviceSessions"))
+        directory.service_keys_.insert(text_of(session.value()));
     for (const bool users : {true, false})
         for (const auto& entry : object_at(document, users ? "users" : "roles")) {
             if (!entry.value().is_object()) continue;
@@ -128,7 +130,9 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
         if (crypto::constant_time_equal(base::as_bytes(parts[5]),
                                         base::as_bytes(sign_claim("token", claim)))) {
             const base::TimestampMs until = std::stoll(parts[2]); // Safe, because we signed it.
-            if (until <= now) return AuthError::expired_token;
+            const bool has_lost_owner =
+                access_key.starts_with(service_key_prefix) && !service_keys_.contains(access_key);
+            if (until <= now || has_lost_owner) return AuthError::expired_token;
             if (const auto ended = check_session(parts[1], parts[3], std::stoll(parts[4]))) return *ended;
             return Principal{parts[1], sign_claim("secret", claim).substr(0, secret_length), until};
         }

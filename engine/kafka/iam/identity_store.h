@@ -4,7 +4,8 @@
 //   { "anyCredentials": true, "sessionKey": "...", "root": { "keys": {...} },
 //     "users": { "alice": { "keys": { "AKIA...": "secret" }, "policies": { "writes": "{...}" } } },
 //     "roles": { "app": { "trust": "{...}", "policies": {}, "attached": ["reads"] } },
-//     "policies": { "reads": "{...}" }, "deletedKeys": ["AKIA..."] }
+//     "policies": { "reads": "{...}" }, "deletedKeys": ["AKIA..."],
+//     "serviceSessions": { "owner": "ASIASVC0..." } }
 //
 // A user or role may also have "id", "path", "boundary" and "inactiveKeys". An attached policy or a boundary
 // is the name of one of "policies", or the ARN of an AWS managed policy.
@@ -14,11 +15,15 @@
 #include "kafka/iam/policy.h"
 
 #include <map>
+#include <set>
 
 namespace iam {
 
 std::string user_arn(std::string_view name);
 std::string role_arn(std::string_view name);
+
+/// A session whose access key starts with this is valid only while "serviceSessions" lists the key.
+inline constexpr const char* service_key_prefix = "ASIASVC0";
 
 struct Credentials {
     std::string access_key, secret, token;
@@ -87,6 +92,7 @@ private:
     std::string session_key_;
     std::map<std::string, Identity, std::less<>> identities_; ///< by ARN without the path
     std::map<std::string, Principal> keys_;
+    std::set<std::string> service_keys_;
 };
 
 } // namespace iam

@@ -213,6 +213,11 @@ class Plaintext(MappingTest):
         with self.assertRaisesRegex(AssertionError, "Only the root's access key"):
             self.account.call_raw('GetFunctionCredentials', keys=keys, functionName='any', roleArn='missing')
 
+        self.ctl('function', 'add', self.name, '--command', 'true')  # It no longer has the role.
+        sts = self.account.client('sts', keys)
+        with self.assertRaisesRegex(sts.exceptions.ClientError, 'ExpiredToken'):
+            sts.get_caller_identity()
+
     def test_a_crash_is_bisected_and_its_record_waits_for_the_destination(self):
         handler = self.handler(lambda event: None if 'poison' in values_of(event) else (200, ''))
         self.produce('a', 'poison', 'b', 'c', key='k')

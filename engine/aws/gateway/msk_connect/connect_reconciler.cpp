@@ -123,6 +123,7 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
     if (connector.phase == ConnectorPhase::deleting && !seen.group) {
         runs_.erase(before.arn);
         store.connectors.erase(before.arn);
+        gateway_.end_orphaned_sessions();
         return gateway_.save_progress();
     }
     api::WorkerGroupSpec spec = worker_group_spec(store, connector);

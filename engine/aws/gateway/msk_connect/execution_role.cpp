@@ -3,7 +3,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/pipelines/service_role.h"
-#include "kafka/iam/times.h"
+#include "aws/gateway/service_sessions.h"
 #include "session/local/security/secrets.h"
 
 #include <fmt/format.h>
@@ -11,12 +11,12 @@
 namespace gateway::msk_connect {
 
 api::ConnectProperties worker_environment(AwsGateway& gateway, const Connector& connector) {
-    // A process cannot get a new environment, so the session outlasts it. Policies still apply to each
-    // request.
-    constexpr base::TimestampMs twenty_years = 20 * 365 * 86'400'000LL;
-    auto environment = session_environment(
-        gateway, role_session_arn(connector.role_arn, connector.name), "ASIAMSKCONNECT000000",
-        iam::parse_timestamp(connector.creation_time).value_or(0) + twenty_years);
+    // A process cannot get a new environment, so the session does not expire. It ends with the connector.
+    constexpr base::TimestampMs year_3000 = 32'503'680'000'000;
+    const std::string access_key = service_session_key(gateway.store(), connector.arn, connector.role_arn);
+    auto environment = session_environment(gateway, role_session_arn(connector.role_arn, connector.name),
+                                           access_key, year_3000);
+
     environment["AWS_REGION"] = environment["AWS_DEFAULT_REGION"] = iam::region_of(connector.arn);
     // Without a URL, an SDK would send the records to AWS while the endpoint is off.
     environment["AWS_ENDPOINT_URL"] = gateway.endpoint().empty() ? "http://127.0.0.1:1" : gateway.endpoint();

@@ -5,6 +5,7 @@
 #include "aws/gateway/pipelines/mapping_registry.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
+#include "aws/gateway/service_sessions.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "features/pipelines/lambda/mapping_problems.h"
 #include "features/pipelines/lambda/poller.h"
@@ -240,11 +241,12 @@ pipelines::FunctionTarget MappingReconciler::function_target(const std::string& 
     // A changed target restarts its pipeline, so the session is renewed only once a week.
     constexpr base::TimestampMs week = 7 * 86'400'000LL;
     const base::TimestampMs expiry = started_ + ((gateway_.now() - started_) / week + 2) * week;
+    const std::string access_key = service_session_key(gateway_.store(), name, own->role_arn);
     if (own->role_arn.empty())
         target.environment["AWS_SHARED_CREDENTIALS_FILE"] = folder / "credentials";
     else
-        target.environment.merge(session_environment(gateway_, role_session_arn(own->role_arn, name),
-                                                     "ASIALOCALFUNCTION000", expiry));
+        target.environment.merge(
+            session_environment(gateway_, role_session_arn(own->role_arn, name), access_key, expiry));
     target.environment["AWS_ENDPOINT_URL"] = gateway_.endpoint();
     return target;
 }

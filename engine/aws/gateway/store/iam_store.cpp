@@ -86,6 +86,7 @@ void IamStore::fields(base::JsonFields& f) {
     f.if_set("instanceProfiles", instance_profiles);
     f.if_set("deletedKeys", deleted_keys);
     f.if_set("deletedRoles", deleted_roles);
+    f.if_set("serviceSessions", service_sessions);
 }
 
 } // namespace gateway

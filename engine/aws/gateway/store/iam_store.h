@@ -76,6 +76,7 @@ struct IamStore {
     std::vector<std::string> deleted_keys;                    ///< Rejected even with `any_credentials`.
     /// Names. Unlike a role that never existed here, a deleted one does not stand for the root's permissions.
     std::set<std::string> deleted_roles;
+    std::map<std::string, std::string> service_sessions; ///< Access keys by owner; see service_sessions.h.
 
     /// These two delete an existing identity, and record what must stop working.
     void erase_user(const std::string& name);
