@@ -48,53 +48,81 @@ Result<std::vector<client::Reassignment>> drain_plan(const std::vector<api::Part
     return moves;
 }
 
+// ---- steps
+
+AsyncStep Membership::execute(const admin::Operation& operation) {
+    return AsyncStep(
+        [this, operation](AsyncStep::Done done) { cluster_.admin.execute(operation, std::move(done)); });
+}
+
+/// Fails if the cluster stops first.
+AsyncStep Membership::wait_until(const Condition& condition) {
+    return AsyncStep([this, condition](const AsyncStep::Done& done) {
+        const auto report = [done](bool holds) { done(holds ? Result<>() : Result<>(cluster_stopped())); };
+        cluster_.waits.until(condition, no_timeout, report);
+    });
+}
+
+AsyncStep Membership::stop_node(NodeHost& node) {
+    return AsyncStep([this, &node](AsyncStep::Done done) { cluster_.nodes.stop(node, std::move(done)); });
+}
+
 // ---- reassignment
 
 void Membership::reassign(api::RequestId request_id, const api::ReassignPartitions& command) {
-    std::vector<client::Reassignment> moves;
+    run_reassignment(command).start(
+        [this, request_id](const Result<>& result) { cluster_.responder.respond(request_id, result); });
+}
+
+Procedure Membership::run_reassignment(api::ReassignPartitions command) {
+    Moves moves;
     for (const api::ReplicaMove& entry : command.moves) {
         client::Reassignment& wanted = moves.emplace_back();
         wanted.topic = entry.topic;
         wanted.partition = entry.partition;
         wanted.replicas = entry.replicas;
     }
-    const auto accepted = [this, request_id, moves, ended = completion_check(moves),
-                           wait = command.wait_for_completion](const Result<>& result) {
-        if (result && wait) return await_reassignment(request_id, moves, ended);
-        cluster_.responder.respond(request_id, result);
-    };
-    move(std::move(moves), command.throttle, accepted);
+
+    const Condition have_ended = completion_check(moves);
+    const Result<> accepted = co_await start_moves(moves, command.throttle);
+    if (!accepted || !command.wait_for_completion) co_return accepted;
+
+    const Result<> ended = co_await wait_until(have_ended);
+    if (!ended) {
+        co_return Error(base::ErrorCategory::aborted,
+                        "The cluster was stopped. The reassignment continues at the next start.");
+    }
+    co_return check_moved(moves);
 }
 
-void Membership::move(std::vector<client::Reassignment> moves, std::int64_t throttle, Done accepted) {
+/// Returns when the controller has accepted the moves. Their throttle is removed later, when they end.
+Procedure Membership::start_moves(const Moves& moves, std::int64_t throttle) {
+    const admin::Operation submit = [moves](client::ClusterClient& client) { return client.reassign(moves); };
+    if (throttle <= 0) co_return co_await execute(submit);
+
     admin::ReassignmentThrottle throttled;
     throttled.bytes_per_second = throttle;
     for (const NodeHost* node : cluster_.fleet.brokers()) throttled.brokers.push_back(node->ref().id);
     throttled.moves = moves;
-    const auto begin = [this, moves, throttled, accepted,
-                        ended = completion_check(moves)](const Result<>& ready) {
-        if (!ready) {
-            clear_throttle(throttled);
-            return accepted(ready);
-        }
-        const auto operation = [moves](client::ClusterClient& client) { return client.reassign(moves); };
-        cluster_.admin.execute(operation, [this, throttled, accepted, ended](const Result<>& result) {
-            if (throttled.bytes_per_second > 0) {
-                // A rejected reassignment never completes.
-                const auto is_over = [ended, rejected = !result] { return rejected || ended(); };
-                cluster_.waits.until(is_over, std::chrono::hours(24),
-                                     [this, throttled](bool) { clear_throttle(throttled); });
-            }
-            accepted(result);
-        });
+    const admin::Operation limit_rate = [throttled](client::ClusterClient& client) {
+        return set_throttle(client, throttled);
     };
-    if (throttle <= 0) return begin({});
-    const auto slow = [throttled](client::ClusterClient& client) { return set_throttle(client, throttled); };
-    cluster_.admin.execute(slow, begin);
+
+    const Condition have_ended = completion_check(moves);
+    Result<> result = co_await execute(limit_rate);
+    if (result) result = co_await execute(submit);
+    if (!result) {
+        clear_throttle(throttled);
+        co_return result;
+    }
+
+    cluster_.waits.until(have_ended, std::chrono::hours(24),
+                         [this, throttled](bool) { clear_throttle(throttled); });
+    co_return result;
 }
 
 /// Returns a check for whether the moves have completed or were superseded. Call it before they start.
-std::function<bool()> Membership::completion_check(std::vector<client::Reassignment> moves) const {
+Membership::Condition Membership::completion_check(Moves moves) const {
     std::vector<std::int32_t> before; // Partition epochs, which increase with every change.
     for (const client::Reassignment& entry : moves) {
         const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
@@ -111,25 +139,18 @@ std::function<bool()> Membership::completion_check(std::vector<client::Reassignm
     };
 }
 
-void Membership::await_reassignment(api::RequestId request_id, const std::vector<client::Reassignment>& moves,
-                                    std::function<bool()> ended) {
-    constexpr auto never = std::chrono::hours(24 * 365);
-    cluster_.waits.until(std::move(ended), never, [this, request_id, moves](bool over) {
-        if (!over)
-            return cluster_.responder.fail(
-                request_id, base::ErrorCategory::aborted,
-                "The cluster was stopped. The reassignment continues at the next start.");
-        for (const client::Reassignment& entry : moves) {
-            const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
-            if (entry.replicas.empty() || (row && row->replicas == entry.replicas)) continue;
-            return cluster_.responder.fail(
-                request_id, base::ErrorCategory::aborted,
-                fmt::format(
-                    "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
-                    entry.topic, entry.partition));
-        }
-        cluster_.responder.respond(request_id, api::Done{});
-    });
+Result<> Membership::check_moved(const Moves& moves) const {
+    for (const client::Reassignment& entry : moves) {
+        const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
+        if (entry.replicas.empty() || (row && row->replicas == entry.replicas)) continue;
+
+        return Error(
+            base::ErrorCategory::aborted,
+            fmt::format(
+                "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
+                entry.topic, entry.partition));
+    }
+    return {};
 }
 
 void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
@@ -238,7 +259,7 @@ void Membership::roll_back_add(std::int32_t broker) {
         const auto folder = node->config().folder;
         if (const auto saved = remove_from_topology(broker); !saved)
             base::log::warn("cluster", "{}", saved.error().detail);
-        remove_folder(folder, [] {});
+        remove_folder(folder, [](const Result<>&) {});
     });
 }
 
@@ -275,46 +296,110 @@ void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage&
 // ---- removing brokers
 
 void Membership::remove(api::RequestId request_id, const api::RemoveBroker& command) {
-    const NodeHost* node = cluster_.fleet.node({NodeKind::broker, command.broker});
-    if (!node)
-        return reject_request(request_id,
-                              fmt::format("Broker {} is not part of this cluster.", command.broker));
-    if (leaving_broker_ >= 0)
-        return reject_request(
-            request_id,
-            fmt::format("Broker {} is being removed. Wait until that has finished.", leaving_broker_));
-    for (const api::AzLayout& az : cluster_.layout.azs)
-        if (az.name == node->config().rack && az.brokers.size() == 1)
-            return reject_request(request_id,
-                                  fmt::format("Broker {} is the only broker in AZ {}, and each AZ needs at "
-                                              "least one. Add another broker there first.",
-                                              command.broker, az.name));
-    const api::Batch rows = cluster_.aggregator.rows();
-    for (const api::PartitionRow& row : rows.partitions)
-        if (row.leader < 0 && std::ranges::count(row.replicas, command.broker) > 0)
-            return reject_request(
-                request_id,
-                fmt::format(
-                    "{}-{} is offline, so it cannot be copied. Start its brokers first, or delete the topic.",
-                    row.key.topic, row.key.partition));
-    auto moves = drain_plan(rows.partitions, rows.brokers, command.broker);
+    auto moves = plan_removal(command.broker);
     if (!moves) return cluster_.responder.respond(request_id, Result<>(moves.error()));
+
     leaving_broker_ = command.broker;
-    if (moves->empty()) return decommission(request_id, command.broker);
-    move(*moves, command.throttle,
-         [this, request_id, broker = command.broker,
-          ended = completion_check(*moves)](const Result<>& result) {
-             if (!result) return finish_removal(request_id, result);
-             await_drained(request_id, broker, ended);
-         });
+    const auto finish = [this, request_id, alive = std::weak_ptr(alive_),
+                         &responder = cluster_.responder](const Result<>& result) {
+        if (!alive.expired()) leaving_broker_ = -1;
+        responder.respond(request_id, result);
+    };
+    run_removal(command.broker, std::move(*moves), command.throttle).start(finish);
 }
 
-void Membership::await_drained(api::RequestId request_id, std::int32_t broker, std::function<bool()> ended) {
-    constexpr auto never = std::chrono::hours(24 * 365);
-    cluster_.waits.until(std::move(ended), never, [this, request_id, broker](bool done) {
-        if (done) return decommission(request_id, broker);
-        finish_removal(request_id, cluster_stopped());
-    });
+/// Returns the moves that drain the broker, or why it cannot be removed now.
+Result<Membership::Moves> Membership::plan_removal(std::int32_t broker) const {
+    constexpr auto invalid = base::ErrorCategory::invalid_argument;
+    const NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
+    if (!node) return Error(invalid, fmt::format("Broker {} is not part of this cluster.", broker));
+    if (leaving_broker_ >= 0) {
+        return Error(invalid, fmt::format("Broker {} is being removed. Wait until that has finished.",
+                                          leaving_broker_));
+    }
+
+    for (const api::AzLayout& az : cluster_.layout.azs) {
+        if (az.name != node->config().rack || az.brokers.size() != 1) continue;
+        return Error(invalid, fmt::format("Broker {} is the only broker in AZ {}, and each AZ needs at "
+                                          "least one. Add another broker there first.",
+                                          broker, az.name));
+    }
+
+    const api::Batch rows = cluster_.aggregator.rows();
+    for (const api::PartitionRow& row : rows.partitions) {
+        if (row.leader >= 0 || std::ranges::count(row.replicas, broker) == 0) continue;
+        return Error(invalid, fmt::format("{}-{} is offline, so it cannot be copied. Start its brokers "
+                                          "first, or delete the topic.",
+                                          row.key.topic, row.key.partition));
+    }
+
+    return drain_plan(rows.partitions, rows.brokers, broker);
+}
+
+/// The broker's data is deleted only when it has no replicas and can get none. Any earlier failure keeps it.
+Procedure Membership::run_removal(std::int32_t broker, Moves moves, std::int64_t throttle) {
+    const Result<> drained = co_await drain(broker, moves, throttle);
+    if (!drained) co_return drained;
+
+    NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
+    const bool was_running = node->state() != NodeHost::State::down;
+    node->set_being_removed(true);
+    const Result<> unregistered = co_await stop_and_unregister(*node);
+    if (!unregistered) {
+        node->set_being_removed(false);
+        if (was_running && !cluster_.waits.closed()) cluster_.nodes.start(*node, [](const Result<>&) {});
+        co_return unregistered;
+    }
+
+    const std::filesystem::path folder = node->config().folder;
+    const Result<> saved = remove_from_topology(broker);
+    cluster_.aggregator.event(api::BrokerRemoved{broker});
+
+    // The deletion can outlast this object, so nothing after it may use a member.
+    AsyncStep deletion(std::bind_front(&Membership::remove_folder, this, folder));
+    co_await deletion;
+    if (saved) co_return saved;
+    co_return Error(saved.error(),
+                    fmt::format("Broker {} was removed, but will reappear without data at the next start: {}",
+                                broker, saved.error().detail));
+}
+
+Procedure Membership::drain(std::int32_t broker, const Moves& moves, std::int64_t throttle) {
+    if (moves.empty()) co_return check_drained(broker);
+
+    const Condition have_ended = completion_check(moves);
+    const Result<> accepted = co_await start_moves(moves, throttle);
+    if (!accepted) co_return accepted;
+
+    const Result<> ended = co_await wait_until(have_ended);
+    if (!ended) co_return ended;
+    co_return check_drained(broker);
+}
+
+Procedure Membership::stop_and_unregister(NodeHost& node) {
+    const std::int32_t broker = node.ref().id;
+    co_await stop_node(node);
+    if (cluster_.waits.closed()) co_return cluster_stopped(); // The admin client is disconnected.
+
+    // Until it stopped, the broker could get a new partition and acknowledge its records.
+    const Result<> drained = check_drained(broker);
+    if (!drained) co_return drained;
+
+    const admin::Operation unregister = [broker](client::ClusterClient& client) {
+        return client.unregister_broker(broker);
+    };
+    const Result<> result = co_await execute(unregister);
+    // An earlier removal may have timed out, and unregistered it afterwards.
+    if (!result && result.error().code != ErrorCode::broker_id_not_registered) {
+        co_return Error(
+            result.error(),
+            fmt::format("Broker {} was drained but not removed, because it could not be unregistered "
+                        "({}). Check the controllers and the other brokers, and remove it again.",
+                        broker, result.error().detail));
+    }
+
+    // Until it was unregistered, it could be chosen as a follower.
+    co_return check_drained(broker);
 }
 
 Result<> Membership::check_drained(std::int32_t broker) const {
@@ -323,60 +408,6 @@ Result<> Membership::check_drained(std::int32_t broker) const {
                  fmt::format("Broker {} was not removed, because it still has replicas: partitions were "
                              "created or a reassignment was changed meanwhile. Remove it again.",
                              broker));
-}
-
-void Membership::decommission(api::RequestId request_id, std::int32_t broker) {
-    if (const auto drained = check_drained(broker); !drained) return finish_removal(request_id, drained);
-    NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
-    node->set_being_removed(true);
-    const bool was_running = node->state() != NodeHost::State::down;
-
-    const auto keep_broker = [this, request_id, node, was_running](const Error& error) {
-        finish_removal(request_id, error);
-        if (was_running && !cluster_.waits.closed()) cluster_.nodes.start(*node, [](const Result<>&) {});
-    };
-
-    const auto on_unregistered = [=, this](const Result<>& result) {
-        // An earlier removal may have timed out, and unregistered it afterwards.
-        if (!result && result.error().code != ErrorCode::broker_id_not_registered)
-            return keep_broker(Error(
-                result.error(),
-                fmt::format("Broker {} was drained but not removed, because it could not be unregistered "
-                            "({}). Check the controllers and the other brokers, and remove it again.",
-                            broker, result.error().detail)));
-
-        // Until it was unregistered, it could be chosen as a follower.
-        if (const auto drained = check_drained(broker); !drained) return keep_broker(drained.error());
-        remove_broker_state(request_id, broker);
-    };
-
-    cluster_.nodes.stop(*node, [=, this](const Result<>&) {
-        if (cluster_.waits.closed())
-            return finish_removal(request_id, cluster_stopped()); // The admin client is disconnected.
-
-        // Until it stopped, the broker could get a new partition and acknowledge its records.
-        if (const auto drained = check_drained(broker); !drained) return keep_broker(drained.error());
-        const auto operation = [broker](client::ClusterClient& client) {
-            return client.unregister_broker(broker);
-        };
-        cluster_.admin.execute(operation, on_unregistered);
-    });
-}
-
-void Membership::remove_broker_state(api::RequestId request_id, std::int32_t broker) {
-    const auto folder = cluster_.fleet.node({NodeKind::broker, broker})->config().folder;
-    auto saved = remove_from_topology(broker);
-    if (!saved)
-        saved =
-            Error(saved.error(),
-                  fmt::format("Broker {} was removed, but will reappear without data at the next start: {}",
-                              broker, saved.error().detail));
-    cluster_.aggregator.event(api::BrokerRemoved{broker});
-    remove_folder(folder,
-                  [this, request_id, saved, alive = std::weak_ptr(alive_), &responder = cluster_.responder] {
-                      if (!alive.expired()) return finish_removal(request_id, saved);
-                      responder.respond(request_id, saved);
-                  });
 }
 
 /// Removes the broker from the running cluster and from the saved topology.
@@ -393,21 +424,14 @@ Result<> Membership::remove_from_topology(std::int32_t broker) {
     return kept;
 }
 
-void Membership::remove_folder(const std::filesystem::path& folder, std::function<void()> done) {
+void Membership::remove_folder(const std::filesystem::path& folder, AsyncStep::Done done) {
     platform::Disk& disk = cluster_.fleet.disk();
     net::Loop& control = cluster_.fleet.control();
     cluster_.fleet.disk_pool().run([&disk, &control, folder, done = std::move(done)] {
         const auto gone = platform::remove_tree(disk, folder);
         if (!gone) base::log::warn("cluster", "{}", gone.error().detail);
-        control.post(done);
+        control.post([done, gone] { done(gone); });
     });
-}
-
-void Membership::finish_removal(api::RequestId request_id, const Result<>& result) {
-    if (NodeHost* kept = cluster_.fleet.node({NodeKind::broker, leaving_broker_}))
-        kept->set_being_removed(false);
-    leaving_broker_ = -1;
-    cluster_.responder.respond(request_id, result);
 }
 
 } // namespace local

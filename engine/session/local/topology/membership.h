@@ -6,6 +6,7 @@
 #include "session/admin/admin_service.h"
 #include "session/admin/reassignment_throttle.h"
 #include "session/local/faults/node_commands.h"
+#include "session/local/procedure.h"
 #include "session/local/topology/node_plan.h"
 
 namespace local {
@@ -45,22 +46,33 @@ public:
     void clear_throttle(admin::ReassignmentThrottle throttled = {});
 
 private:
+    using Moves = std::vector<client::Reassignment>;
+    using Condition = std::function<bool()>;
+
+    // The steps that the procedures await. A stop of the cluster completes them before this object is
+    // destroyed.
+    AsyncStep execute(const admin::Operation& operation);
+    AsyncStep wait_until(const Condition& condition);
+    AsyncStep stop_node(NodeHost& node);
+
+    Procedure run_reassignment(api::ReassignPartitions command);
+    Procedure start_moves(const Moves& moves, std::int64_t throttle);
+    Condition completion_check(Moves moves) const;
+    base::Result<> check_moved(const Moves& moves) const;
+
     std::int32_t next_free_broker_id() const;
     base::Result<node::Config> new_broker_config(const std::string& az,
                                                  const api::BrokerLayout& wanted) const;
     void roll_back_add(std::int32_t broker);
-    using Done = std::function<void(const base::Result<>&)>;
-    void move(std::vector<client::Reassignment> moves, std::int64_t throttle, Done accepted);
-    std::function<bool()> completion_check(std::vector<client::Reassignment> moves) const;
-    void await_reassignment(api::RequestId request_id, const std::vector<client::Reassignment>& moves,
-                            std::function<bool()> ended);
-    void await_drained(api::RequestId request_id, std::int32_t broker, std::function<bool()> ended);
+
+    base::Result<Moves> plan_removal(std::int32_t broker) const;
+    Procedure run_removal(std::int32_t broker, Moves moves, std::int64_t throttle);
+    Procedure drain(std::int32_t broker, const Moves& moves, std::int64_t throttle);
+    Procedure stop_and_unregister(NodeHost& node);
     base::Result<> check_drained(std::int32_t broker) const;
-    void decommission(api::RequestId request_id, std::int32_t broker);
-    void remove_broker_state(api::RequestId request_id, std::int32_t broker);
     base::Result<> remove_from_topology(std::int32_t broker);
-    void remove_folder(const std::filesystem::path& folder, std::function<void()> done);
-    void finish_removal(api::RequestId request_id, const base::Result<>& result);
+    void remove_folder(const std::filesystem::path& folder, AsyncStep::Done done);
+
     void reject_request(api::RequestId request_id, std::string message);
 
     Cluster cluster_;
