@@ -180,6 +180,28 @@ def check_pages(root):
             yield f'{page.relative_to(root)}: not in the index, README.md'
 
 
+def check_index(root):
+    """Links must lead from the contributors' index to every document."""
+    root = root.resolve()
+    index = root / 'engine/docs/README.md'
+    if not index.parent.exists():
+        return
+
+    reached, pending = set(), [index]
+    while pending:
+        page = pending.pop()
+        if page in reached or not page.exists():
+            continue
+        reached.add(page)
+        links = re.findall(r'\]\(([^):#]+\.md)[#)]', page.read_text())
+        pending += [(page.parent / link).resolve() for link in links]
+
+    for top in FOLDERS + ('packaging', '.github'):
+        for page in sorted(set((root / top).rglob('*.md')) - reached):
+            if not {'node_modules', '.pytest_cache'} & set(page.parts):
+                yield f'{page.relative_to(root)}: no link leads here from engine/docs/README.md'
+
+
 def check_translations(root):
     """A finished translation must have the same placeholders as its source text."""
     declared = {name for file in root.glob('ui/**/*.cpp') for name in re.findall(r'TR_FUNCTIONS\(ui::(\w+)', file.read_text())}
@@ -254,6 +276,7 @@ def violations(root):
     yield from structure.violations(sources)
     yield from structure.check_layers(sources, layer_order(root))
     yield from check_pages(root)
+    yield from check_index(root)
     yield from check_translations(root)
 
 

@@ -114,6 +114,12 @@ class Rules(unittest.TestCase):
         self.accepted('translations/a.ts', ts.format('%2: %1'))
         self.accepted('translations/a.ts', ts.replace('<translation>', '<translation type="unfinished">'))
 
+    def test_the_index_leads_to_every_document(self):
+        pages = [page.relative_to(self.root) for page in self.root.rglob('*.md')]
+        self.accepted('engine/docs/README.md', ''.join(f'[page](../../{page})\n' for page in pages))
+        self.refused('engine/wire/notes.md', '# Notes\n', 'no link leads here')
+        self.accepted('engine/wire/README.md', '[Notes](notes.md#notes)\n')
+
     def test_engine_has_no_qt(self):
         self.refused('engine/wire/a.cpp', '#include <QString>\n', 'no Qt in engine')
         self.accepted('engine/wire/a.cpp', '// #include <QString>\n#include <queue>\n')
