@@ -2,6 +2,9 @@
 
 #include "ui/shell/background.h"
 #include "ui/shell/main_window.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/sockets.h"
 
 #include <QCryptographicHash>
 #include <QEvent>
@@ -9,12 +12,8 @@
 #include <QFileInfo>
 #include <QStandardPaths>
 #include <array>
-#include <cstring>
 #include <optional>
 #include <set>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 namespace app {
 
@@ -26,7 +25,7 @@ constexpr std::size_t max_message_size = 8192; // A command letter and a path.
 
 /// Returns a socket address in the user's runtime folder. Each display has one address per document and one
 /// (empty `document`) for a hidden window.
-std::optional<sockaddr_un> socketAddress(const QString& document) {
+std::optional<std::string> socketAddress(const QString& document) {
     QString name = qEnvironmentVariable("WAYLAND_DISPLAY", qEnvironmentVariable("DISPLAY"));
     name.replace(u'/', u'_');
     if (!document.isEmpty()) {
@@ -37,28 +36,19 @@ std::optional<sockaddr_un> socketAddress(const QString& document) {
     }
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::RuntimeLocation);
     const QByteArray path = QFile::encodeName(folder + u"/riparium-"_s + name + u".sock"_s);
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    if (folder.isEmpty() || path.size() >= static_cast<qsizetype>(sizeof address.sun_path))
-        return std::nullopt;
-    std::memcpy(address.sun_path, path.constData(), static_cast<std::size_t>(path.size()));
-    return address;
+    if (folder.isEmpty() || !platform::fits_local_address(path.toStdString())) return std::nullopt;
+return path.toStdString();
 }
 
-int openDatagramSocket() {
-    return ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+platform::Descriptor openDatagramSocket() {
+return platform::open_local_socket(platform::LocalSocketType::nonblocking_datagram);
 }
 
 /// Returns true if a process listens at `address` and received `message`. An empty message only probes.
-bool sendTo(const sockaddr_un& address, const QByteArray& message) {
-    const int socket = openDatagramSocket();
-    if (socket < 0) return false;
-    const bool sent =
-        ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-        (message.isEmpty() || ::send(socket, message.constData(), static_cast<std::size_t>(message.size()),
-                                     MSG_NOSIGNAL) == message.size());
-    ::close(socket);
-    return sent;
+bool sendTo(const std::string& address, const QByteArray& message) {
+    const platform::Descriptor socket = openDatagramSocket();
+if (!socket || !platform::connect_local(socket.get(), address)) return false;
+return message.isEmpty() || platform::send_text(socket.get(), message.toStdString()) == message.size();
 }
 
 } // namespace
@@ -74,21 +64,19 @@ bool showHidden(const QString& document, bool start) {
 
 /// Owns a datagram socket bound to `address`.
 struct HiddenWindow::Listener {
-    explicit Listener(const sockaddr_un& at) : address(at), socket(openDatagramSocket()) {
-        ::unlink(address.sun_path); // Remove a stale socket left by a killed process.
-        if (socket >= 0 && ::bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0)
-            notifier = std::make_unique<QSocketNotifier>(socket, QSocketNotifier::Read);
+    explicit Listener(const std::string& at) : address(at), socket(openDatagramSocket()) {
+        platform::remove_file(address); // Remove a stale socket left by a killed process.
+        if (socket && platform::bind_local(socket.get(), address))
+notifier = std::make_unique<QSocketNotifier>(socket.get(), QSocketNotifier::Read);
     }
     ~Listener() {
-        if (notifier) ::unlink(address.sun_path);
-        notifier.reset();
-        if (socket >= 0) ::close(socket);
+        if (notifier) platform::remove_file(address);
     }
     Listener(const Listener&) = delete;
     Listener& operator=(const Listener&) = delete;
 
-    sockaddr_un address;
-    int socket;
+    std::string address;
+    platform::Descriptor socket;
     std::unique_ptr<QSocketNotifier> notifier;
 };
 
@@ -119,13 +107,13 @@ void HiddenWindow::listen() {
         const auto& listener = listeners_[document] = std::make_unique<Listener>(*address);
         if (!listener->notifier) continue;
         connect(listener->notifier.get(), &QSocketNotifier::activated, this,
-                [this, document, socket = listener->socket] { readRequest(socket, document); });
+                [this, document, socket = listener->socket.get()] { readRequest(socket, document); });
     }
 }
 
 void HiddenWindow::readRequest(int socket, const QString& open) {
     std::array<char, max_message_size> buffer{};
-    const ssize_t size = ::recv(socket, buffer.data(), buffer.size(), 0);
+    const std::ptrdiff_t size = platform::receive_available(socket, buffer.data(), buffer.size());
     if (size < 1) return;
     const bool start = buffer[0] == 's';
     // The request may name the open document by another path.

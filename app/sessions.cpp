@@ -10,10 +10,11 @@
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "ui/core/bridge/run_in_pool.h"
+#include "platform/descriptor.h"
+#include "platform/process.h"
+#include "platform/sockets.h"
 
 #include <QFileInfo>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace app {
 namespace {
@@ -25,11 +26,9 @@ std::filesystem::path pathOf(const QString& path) {
 bool isServed(const QString& dataDir) {
     const auto socket = dataDir.isEmpty() ? base::Error() : local::connect_control_socket(pathOf(dataDir));
     if (!socket) return false;
-    ucred peer{};
-    socklen_t size = sizeof peer;
-    ::getsockopt(*socket, SOL_SOCKET, SO_PEERCRED, &peer, &size);
-    ::close(*socket);
-    return peer.pid != ::getpid();
+    const auto peer = platform::local_peer(*socket);
+    platform::close_descriptor(*socket);
+    return !peer || peer->pid != platform::process_id();
 }
 
 base::Result<api::ClusterLayout> loadLayout(const QString& path) {

@@ -4,26 +4,19 @@
 #include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
+#include "platform/descriptor.h"
 
 #include <boost/json.hpp>
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <sys/signalfd.h>
-#include <unistd.h>
 
 namespace ctl {
 
 ClusterRunner::ClusterRunner(const api::ClusterLayout& layout, const local::EmbeddedOptions& options)
-    : update_fd_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)), session_(layout, options) {
-    session_.set_wake([this] {
-        const std::uint64_t one = 1;
-        [[maybe_unused]] const auto written = ::write(update_fd_, &one, sizeof one);
-    });
+    : update_event_(platform::open_event()), session_(layout, options) {
+session_.set_wake([this] { platform::set_event(update_fd()); });
 }
 
 ClusterRunner::~ClusterRunner() {
     session_.set_wake({});
-    ::close(update_fd_);
 }
 
 void ClusterRunner::start(bool new_addresses) {
@@ -35,7 +28,7 @@ void ClusterRunner::stop() {
 
 base::Result<> ClusterRunner::execute(api::Command command) {
     const api::RequestId request_id = session_.submit(std::move(command));
-    for (pollfd update{update_fd_, POLLIN, 0};; ::poll(&update, 1, -1))
+    for (;; platform::wait_readable(update_fd(), platform::no_timeout))
         for (const api::Response& response : drain_updates()) {
             if (response.request_id != request_id) continue;
             const auto* failure = response.body.get_if<api::Failed>();
@@ -45,8 +38,7 @@ base::Result<> ClusterRunner::execute(api::Command command) {
 }
 
 std::vector<api::Response> ClusterRunner::drain_updates() {
-    std::uint64_t count = 0;
-    [[maybe_unused]] const auto got = ::read(update_fd_, &count, sizeof count);
+    platform::clear_event(update_fd());
     api::Batch batch = session_.drain();
     for (const api::BrokerRow& row : batch.brokers) brokers_[row.id] = row;
     if (batch.cluster) row_ = *batch.cluster;
@@ -79,9 +71,5 @@ std::string ClusterRunner::ready_line() const {
     return base::json_text(line);
 }
 
-int open_signalfd(const sigset_t& signals) {
-    pthread_sigmask(SIG_BLOCK, &signals, nullptr);
-    return ::signalfd(-1, &signals, SFD_CLOEXEC);
-}
 
 } // namespace ctl

@@ -3,9 +3,9 @@
 
 #include "base/result.h"
 #include "session/local/embedded_cluster.h"
+#include "platform/descriptor.h"
 
 #include <algorithm>
-#include <csignal>
 #include <map>
 #include <optional>
 #include <string>
@@ -25,7 +25,7 @@ public:
     /// Sends a command whose response is Done, and waits for it.
     base::Result<> execute(api::Command command);
     /// A file descriptor that becomes readable when drain_updates() has work.
-    int update_fd() const { return update_fd_; }
+    int update_fd() const { return update_event_.get(); }
     /// Applies pending updates, if any, to cluster(), and returns the responses.
     std::vector<api::Response> drain_updates();
     const api::ClusterRow& cluster() const { return row_; }
@@ -43,14 +43,12 @@ public:
     std::string ready_line() const;
 
 private:
-    int update_fd_;
+    platform::Descriptor update_event_;
     local::EmbeddedCluster session_;
     std::optional<api::RequestId> pending_start_; ///< The start request, until its response arrives.
     api::ClusterRow row_;
     std::map<std::int32_t, api::BrokerRow> brokers_;
 };
 
-/// Blocks `signals` in this thread and in threads that it starts. Returns a signalfd for them, or -1.
-int open_signalfd(const sigset_t& signals);
 
 } // namespace ctl

@@ -4,6 +4,7 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "platform/signals.h"
 
 #include <csignal>
 #include <iostream>
@@ -31,7 +32,7 @@ int main(std::vector<std::string> words) {
         if (const auto folder = supported_data_dir(*named); !folder)
             return report_failure(folder.error().detail);
     // Exit silently when the reader of standard output closes the pipe, like any Unix filter.
-    if (parsed.call.command->target != Command::Target::no_cluster) std::signal(SIGPIPE, SIG_DFL);
+    if (parsed.call.command->target != Command::Target::no_cluster) std::signal(platform::sigpipe, SIG_DFL);
     return parsed.call.command->run(parsed.call);
 }
 

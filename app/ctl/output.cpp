@@ -2,6 +2,8 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/external/production_guard.h"
 #include "base/json/members.h"
+#include "platform/descriptor.h"
+#include "platform/terminal.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -11,8 +13,6 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <iostream>
-#include <termios.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -51,7 +51,7 @@ std::string_view hint_for(ErrorCode code) {
 std::string ask(const std::string& prompt) {
     // The prompt goes to the terminal that provides the reply, even if standard error is redirected.
     std::ofstream terminal;
-    if (const char* path = ::ttyname(STDIN_FILENO); path && !::isatty(STDERR_FILENO)) terminal.open(path);
+    if (const char* path = platform::terminal_path(platform::standard_input); path && !platform::is_terminal(platform::standard_error)) terminal.open(path);
     (terminal.is_open() ? terminal : std::cerr) << printable_lines(prompt) << std::flush;
     std::string response;
     std::getline(std::cin, response);
@@ -71,13 +71,6 @@ std::string take_selection_line(const Invocation& call) {
     return text.empty() ? text : text + '\n';
 }
 
-termios saved_terminal_mode;
-
-void restore_echo_and_exit(int signal) {
-    ::tcsetattr(STDIN_FILENO, TCSANOW, &saved_terminal_mode);
-    std::signal(signal, SIG_DFL);
-    std::raise(signal);
-}
 
 } // namespace
 
@@ -132,7 +125,7 @@ std::string Table::text() const {
 
 bool write_stdout(std::string_view text) {
     while (!text.empty()) {
-        const ssize_t written = ::write(STDOUT_FILENO, text.data(), text.size());
+        const std::ptrdiff_t written = platform::write_some(platform::standard_output, text);
         if (written < 0 && errno == EINTR) continue;
         if (written < 0 && errno == EPIPE) return false;
         if (written <= 0) {
@@ -145,7 +138,7 @@ bool write_stdout(std::string_view text) {
 }
 
 int print(std::string_view text) {
-    const bool written = ::isatty(STDOUT_FILENO) ? write_stdout(printable_lines(text)) : write_stdout(text);
+    const bool written = platform::is_terminal(platform::standard_output) ? write_stdout(printable_lines(text)) : write_stdout(text);
     return written ? 0 : exit_failed;
 }
 int print_json(const boost::json::value& value) {
@@ -157,7 +150,7 @@ std::string pluralize(std::int64_t count, std::string_view what) {
 }
 
 bool is_interactive() {
-    return ::isatty(STDIN_FILENO) != 0;
+    return platform::is_terminal(platform::standard_input);
 }
 
 std::string ask(const Invocation& call, const std::string& prompt) {
@@ -189,17 +182,8 @@ void announce_context(const Invocation& call) {
 
 std::string read_secret(const std::string& prompt) {
     std::string line;
-    if (::tcgetattr(STDIN_FILENO, &saved_terminal_mode) != 0) {
-        std::getline(std::cin, line);
-    } else {
-        const auto previous = std::signal(SIGINT, restore_echo_and_exit);
-        termios silent = saved_terminal_mode;
-        silent.c_lflag = (silent.c_lflag & ~tcflag_t{ECHO}) | ECHONL;
-        ::tcsetattr(STDIN_FILENO, TCSANOW, &silent);
-        line = ask(prompt);
-        ::tcsetattr(STDIN_FILENO, TCSANOW, &saved_terminal_mode);
-        std::signal(SIGINT, previous);
-    }
+    const bool has_asked = platform::with_hidden_input([&] { line = ask(prompt); });
+if (!has_asked) std::getline(std::cin, line);
     if (line.ends_with('\r')) line.pop_back();
     return line;
 }

@@ -1,9 +1,10 @@
 #include "app/ctl/progress.h"
 
 #include "app/ctl/output.h"
+#include "platform/descriptor.h"
+#include "platform/terminal.h"
 
 #include <iostream>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -11,7 +12,7 @@ namespace {
 constexpr std::string_view erase_line = "\r\33[K";
 }
 
-ProgressLine::ProgressLine() : on_terminal_(::isatty(STDERR_FILENO) != 0) {}
+ProgressLine::ProgressLine() : on_terminal_(platform::is_terminal(platform::standard_error)) {}
 
 ProgressLine::~ProgressLine() {
     if (on_terminal_ && !last_text_.empty()) std::cerr << erase_line;

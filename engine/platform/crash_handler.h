@@ -8,7 +8,5 @@ namespace platform {
 /// static lifetime. Also ignores SIGPIPE and SIGXFSZ, so that the failing write returns an error.
 void install_crash_handlers(const char* program);
 
-/// Returns true if the parent process set SIGHUP to be ignored, as nohup(1) does.
-bool ignores_sighup();
 
 } // namespace platform

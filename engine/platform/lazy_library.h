@@ -8,7 +8,6 @@
 #include <boost/preprocessor/seq/for_each.hpp>
 #include <boost/preprocessor/stringize.hpp>
 #include <boost/preprocessor/variadic/to_seq.hpp>
-#include <dlfcn.h>
 #include <fmt/format.h>
 
 namespace platform {
@@ -19,25 +18,10 @@ public:
     constexpr LazyLibrary(const char* soname, const char* package) : soname_(soname), package_(package) {}
 
     /// A failure is not remembered, so installing the package needs no restart.
-    base::Result<> load() {
-        if (handle_) return {};
-        void* const handle = ::dlopen(soname_, RTLD_LAZY | RTLD_LOCAL);
-        if (!handle)
-            return base::Error(
-                base::ErrorCategory::invalid_config,
-                fmt::format("Cannot load {} ({}). Install the package {}.", soname_, ::dlerror(), package_));
-        handle_ = handle;
-        return {};
-    }
+    base::Result<> load();
 
     /// REQUIRES: load() has succeeded.
-    void* address_of(const char* symbol) const {
-        RIPARIUM_ASSERT(handle_, symbol);
-        void* const address = ::dlsym(handle_, symbol);
-        RIPARIUM_ASSERT(address,
-                        fmt::format("{} is missing. Upgrade the package {}.", symbol, package_).c_str());
-        return address;
-    }
+    void* address_of(const char* symbol) const;
 
 private:
     const char* const soname_;

@@ -11,6 +11,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/faults/problems_dock.h"
+#include "platform/resources.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -19,8 +20,6 @@
 #include <QLabel>
 #include <QStatusBar>
 #include <QToolButton>
-#include <sys/resource.h>
-#include <unistd.h>
 
 namespace ui {
 
@@ -195,19 +194,11 @@ void StatusLine::updateClockAndUsage() {
 }
 
 std::optional<StatusLine::Usage> StatusLine::usage() {
-    // statm holds the total and resident pages (proc(5)). It exists only on Linux; elsewhere nothing is
-    // shown.
-    QFile file(u"/proc/self/statm"_s);
-    if (!file.open(QIODevice::ReadOnly)) return std::nullopt;
-    const QList<QByteArray> words = file.readAll().split(' ');
-    if (words.size() < 2) return std::nullopt;
-    rusage used{};
-    if (getrusage(RUSAGE_SELF, &used) != 0) return std::nullopt;
-    const auto seconds = [](const timeval& t) {
-        return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_usec) / 1e6;
-    };
-    return Usage{words[1].toLongLong() * sysconf(_SC_PAGESIZE),
-                 seconds(used.ru_utime) + seconds(used.ru_stime)};
+    const auto resident = platform::resident_bytes();
+const auto cpu = platform::process_cpu_usage();
+if (!resident || !cpu) return std::nullopt;
+
+return Usage{*resident, static_cast<double>(cpu->user_us + cpu->system_us) / 1e6};
 }
 
 } // namespace ui

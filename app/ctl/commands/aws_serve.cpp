@@ -13,8 +13,8 @@
 #include "base/enum_names.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "platform/crash_handler.h"
 #include "platform/shutdown.h"
+#include "platform/signals.h"
 
 #include <charconv>
 #include <csignal>
@@ -54,22 +54,17 @@ int aws_serve(const Invocation& call) {
                                                           call.value("--log-level").value_or("info"));
     base::log::start(level.value_or(base::log::Level::info));
     // Block these signals before any thread starts, so that only this thread receives them.
-    sigset_t ends;
-    sigemptyset(&ends);
-    sigaddset(&ends, SIGINT);
-    sigaddset(&ends, SIGTERM);
-    if (!platform::ignores_sighup()) sigaddset(&ends, SIGHUP);
-    pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+    const platform::Signals ends = platform::termination_signals();
+platform::block_signals(ends);
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return report_failure(opened.error().detail);
     (*opened)->call_when_started([endpoint = (*opened)->endpoint()] {
         write_stdout(base::json_text(base::JsonObject{{"endpoint", endpoint}}) + '\n');
     });
-    int number = 0;
-    sigwait(&ends, &number);
+    const int number = platform::wait_for_signal(ends);
     platform::begin_shutdown();
-    base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters", ::sigabbrev_np(number));
+    base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters", platform::signal_name(number));
     return 0;
 }
 

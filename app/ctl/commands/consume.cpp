@@ -8,6 +8,7 @@
 #include "app/ctl/table.h"
 #include "kafka/client/group_reader.h"
 #include "serde/filter.h"
+#include "platform/signals.h"
 
 #include <csignal>
 #include <fmt/format.h>
@@ -232,7 +233,7 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
     what.query.limit = no_limit; // The printer enforces --max-messages.
     what.follow = consume_options.follow;
     what.on_warning = [](const std::string& warning) { (void)report_failure(warning); };
-    std::signal(SIGPIPE, SIG_IGN); // Leave the group cleanly even if the output pipe closes.
+    std::signal(platform::sigpipe, SIG_IGN); // Leave the group cleanly even if the output pipe closes.
     RecordPrinter printer(consume_options);
     std::function<void()> stop;
     client::GroupReader reader(*client, std::move(what), [&](const std::vector<client::ScanRecord>& records) {

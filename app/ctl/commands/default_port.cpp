@@ -8,9 +8,9 @@
 #include "io/net/address.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/node_list.h"
+#include "platform/descriptor.h"
 
 #include <thread>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -21,7 +21,7 @@ namespace {
 void wait_for_port_release(const std::filesystem::path& previous_owner) {
     const auto socket = local::connect_control_socket(previous_owner);
     if (!socket) return;
-    ::close(*socket);
+    platform::close_descriptor(*socket);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
     const net::Endpoint port("127.0.0.1", local::default_kafka_port);
     while (!net::can_bind(port) && std::chrono::steady_clock::now() < deadline)
@@ -34,7 +34,7 @@ int use_default_port(const Invocation& call) {
     const bool chosen = !call.has("--release");
     const char* const released = "This cluster does not answer on localhost:9092.";
     if (const auto socket = local::connect_control_socket(*data_dir)) {
-        ::close(*socket);
+        platform::close_descriptor(*socket);
         return BlockingSession(call).execute(
             api::SetDefaultPort{chosen}, chosen ? "This cluster now answers on localhost:9092." : released);
     }

@@ -11,12 +11,12 @@
 #include "app/ctl/table.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/iam_section.h"
+#include "platform/descriptor.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <iostream>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -211,7 +211,7 @@ struct ComparedCluster : api::ClusterResources {
 
 bool is_local_cluster_running(const std::string& data_dir) {
     const auto socket = local::connect_control_socket(data_dir);
-    if (socket) ::close(*socket);
+    if (socket) platform::close_descriptor(*socket);
     return socket.has_value();
 }
 

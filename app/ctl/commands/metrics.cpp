@@ -21,12 +21,12 @@
 #include "metrics/exposition.h"
 #include "metrics/external_metrics.h"
 #include "session/local/topology/node_list.h"
+#include "platform/descriptor.h"
+#include "platform/terminal.h"
 
 #include <boost/json/serialize.hpp>
 #include <cmath>
 #include <set>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -318,7 +318,7 @@ int metrics_export(const Invocation& call) {
 
 int top(const Invocation& call) {
     using enum api::Dimension;
-    const bool live = ::isatty(STDOUT_FILENO) && !call.has("--once");
+    const bool live = platform::is_terminal(platform::standard_output) && !call.has("--once");
     BlockingSession cluster = live_session(call, BlockingSession::Rows::with);
     if (!live && !wait_for_rates(cluster)) return cluster.exit_code();
     for (std::int64_t time_s = 0;
@@ -340,10 +340,10 @@ int top(const Invocation& call) {
                            {"BytesInPerSec", "BytesOutPerSec", "RequestsPerSec", "ProduceTotalTimeMsP99",
                             "LeaderCount", "UnderReplicatedPartitions", "CpuIdle", "KafkaDataLogsDiskUsed"},
                            SIZE_MAX);
-        winsize screen{};
-        const std::size_t max_rows = live && ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &screen) == 0
+        const auto screen = platform::terminal_size(platform::standard_output);
+const std::size_t max_rows = live && screen
                                          ? static_cast<std::size_t>(std::max<std::int64_t>(
-                                               1, (screen.ws_row - std::ranges::count(page, '\n')) / 3 - 2))
+                                               1, (screen->rows - std::ranges::count(page, '\n')) / 3 - 2))
                                          : SIZE_MAX;
         page += pivot({"TOPIC", "IN B/S", "RECORDS/S", "OUT B/S", "BYTES ON DISK"}, latest->points, topic,
                       {"BytesInPerSec", "MessagesInPerSec", "BytesOutPerSec", "LogSizeBytes"}, max_rows);
@@ -351,10 +351,11 @@ int top(const Invocation& call) {
                       {"SumOffsetLag", "MaxOffsetLag", "EstimatedMaxTimeLag"}, max_rows);
         page += external ? external_footer(*external) : clients_table(response->clients, max_rows);
         if (!live) return print(page);
+const int columns = screen ? screen->columns : 0;
         std::string lines = "\33[H\33[J"; // Clear the screen.
         for (const std::string& line : base::split(page, '\n')) {
             std::string_view rest = line;
-            for (int column = 1; !rest.empty() && column != screen.ws_col; ++column)
+            for (int column = 1; !rest.empty() && column != columns; ++column)
                 base::append_utf8(lines, base::take_utf8(rest));
             lines += '\n';
         }

@@ -10,6 +10,9 @@
 #include "app/ctl/table.h"
 #include "kafka/client/sequenced_produce.h"
 #include "session/admin/permissions.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/terminal.h"
 
 #include <cerrno>
 #include <cstring>
@@ -17,9 +20,6 @@
 #include <fstream>
 #include <iostream>
 #include <limits>
-#include <poll.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -120,24 +120,22 @@ public:
     bool read(std::string& text) {
         constexpr std::size_t enough = 1 << 20;
         const std::size_t before = text.size();
-        pollfd more{STDIN_FILENO, POLLIN, 0};
         do {
             const std::size_t size = text.size();
             text.resize(size + (64 << 10));
-            ssize_t got = ::read(STDIN_FILENO, text.data() + size, text.size() - size);
+            std::ptrdiff_t got = platform::read_some(platform::standard_input, text.data() + size, text.size() - size);
             if (got < 0 && errno == EINTR)
                 got = 0;
             else if (got <= 0)
                 ended_ = true;
             if (got < 0) read_error_ = errno;
-            text.resize(size + static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
-        } while (!ended_ && text.size() - before < enough && ::poll(&more, 1, 0) > 0);
+            text.resize(size + static_cast<std::size_t>(std::max<std::ptrdiff_t>(got, 0)));
+        } while (!ended_ && text.size() - before < enough && platform::wait_readable(platform::standard_input, 0) > 0);
         return !ended_;
     }
     /// Returns whether input, or its end, arrives in time.
     static bool await_input(std::chrono::milliseconds timeout) {
-        pollfd more{STDIN_FILENO, POLLIN, 0};
-        return ::poll(&more, 1, static_cast<int>(timeout.count())) != 0;
+        return platform::wait_readable(platform::standard_input, static_cast<int>(timeout.count())) != 0;
     }
     int read_error() const { return read_error_; }
 
@@ -152,12 +150,11 @@ public:
     InputSpool() {
         const char* folder = std::getenv("TMPDIR");
         std::string path = fmt::format("{}/riparium-input-XXXXXX", folder && *folder ? folder : "/tmp");
-        const int descriptor = ::mkstemp(path.data());
-        if (descriptor < 0) return;
+        const platform::Descriptor created = platform::create_unique_file(path);
+if (!created) return;
 
         file_.open(path, std::ios::in | std::ios::out | std::ios::binary);
-        ::unlink(path.c_str());
-        ::close(descriptor);
+        platform::remove_file(path);
     }
 
     bool append(std::string_view text) { return file_.write(text.data(), std::ssize(text)).flush().good(); }
@@ -349,17 +346,15 @@ int produce(const Invocation& call) {
     base::Rng rng = base::Rng::from_system();
     if (options->samples > 0)
         return sender.send_generated(options->samples, &rng) ? sender.report_total() : exit_failed;
-    if (::isatty(STDIN_FILENO)) std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
+    if (platform::is_terminal(platform::standard_input)) std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
 
     // A file can be read twice, so a wrong line in it leaves the topic unchanged.
-    struct stat input{};
-    if (options->as_json && ::fstat(STDIN_FILENO, &input) == 0 && S_ISREG(input.st_mode)) {
-        const off_t start = ::lseek(STDIN_FILENO, 0, SEEK_CUR);
+    if (const auto start = platform::file_position(platform::standard_input); options->as_json && start) {
         if (!RecordSender(call, **client, *options, RecordSender::Mode::check_only).send_input())
             return exit_failed;
-        if (::lseek(STDIN_FILENO, start, SEEK_SET) < 0)
+        if (!platform::set_file_position(platform::standard_input, *start))
             return report_failure("standard input cannot be read again. Pass it through a pipe.");
-    } else if (options->as_json && !options->whole && !::isatty(STDIN_FILENO)) {
+    } else if (options->as_json && !options->whole && !platform::is_terminal(platform::standard_input)) {
         RecordSender checker(call, **client, *options, RecordSender::Mode::check_only);
         return send_checked_pipe(checker, sender) ? sender.report_total() : exit_failed;
     }

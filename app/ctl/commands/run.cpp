@@ -15,21 +15,19 @@
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/document.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/process.h"
+#include "platform/signals.h"
+#include "platform/sockets.h"
 
 #include <array>
 #include <boost/json.hpp>
 #include <cstdlib>
 #include <cstring>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <iostream>
 #include <optional>
-#include <poll.h>
-#include <sys/prctl.h>
-#include <sys/signalfd.h>
-#include <sys/socket.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -41,16 +39,11 @@ namespace {
 constexpr int exit_cannot_execute = 126, not_found = 127, signal_exit_base = 128;
 
 /// Signals forwarded to the command. The terminal sends stop and continue signals to both processes.
-constexpr std::array forwarded_signals{SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2};
+const std::array forwarded_signals{SIGINT, SIGTERM, platform::sighup, platform::sigquit, platform::sigusr1, platform::sigusr2};
 
-/// Returns true if the parent set the signal to be ignored (nohup, or a script's background job).
-bool is_ignored(int signal) {
-    struct sigaction now{};
-    return ::sigaction(signal, nullptr, &now) == 0 && now.sa_handler == SIG_IGN;
-}
 
 bool is_termination_signal(int signal) {
-    return signal != SIGUSR1 && signal != SIGUSR2;
+    return signal != platform::sigusr1 && signal != platform::sigusr2;
 }
 
 /// Fails unless the user has approved `reach` for the document's data folder.
@@ -160,7 +153,7 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
 base::Result<> make_temporary_folder(TemporaryCluster& plan) {
     std::error_code error;
     std::string folder = fs::absolute(fs::temp_directory_path(error) / "riparium-run-XXXXXX");
-    if (error || ::mkdtemp(folder.data()) == nullptr)
+    if (error || !platform::create_unique_folder(folder))
         return base::Error(
             base::ErrorCategory::io,
             fmt::format("Cannot create the temporary folder {}. Set TMPDIR to a writable folder.", folder));
@@ -175,13 +168,13 @@ class ClusterProcess {
 public:
     explicit ClusterProcess(const TemporaryCluster& plan) : folder_(plan.folder) {
         int ends[2] = {-1, -1};
-        if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return;
-        pid_ = ::fork();
+        if (!platform::open_socket_pair(ends)) return;
+        pid_ = platform::fork_process();
         if (pid_ == 0) {
-            ::close(ends[0]);
+            platform::close_descriptor(ends[0]);
             be_host(plan, ends[1]);
         }
-        ::close(ends[1]);
+        platform::close_descriptor(ends[1]);
         socket_ = ends[0];
     }
     /// The data is disposable, so kill the child without a clean shutdown and delete its folder.
@@ -191,16 +184,16 @@ public:
             platform::shutdown_step("the deletion of " + folder_.string() + " and its remote segments");
         if (pid_ > 0 && !exited_) {
             kill_helpers();
-            ::kill(pid_, SIGKILL);
-            ::waitpid(pid_, nullptr, 0);
+            platform::send_signal(pid_, platform::sigkill);
+            platform::wait_for_child(pid_);
         }
-        if (socket_ >= 0) ::close(socket_);
+        if (socket_ >= 0) platform::close_descriptor(socket_);
         if (!keeps_folder_) remove_temporary_cluster(folder_);
     }
     ClusterProcess(const ClusterProcess&) = delete;
     ClusterProcess& operator=(const ClusterProcess&) = delete;
 
-    pid_t pid() const { return pid_; }
+    int pid() const { return pid_; }
     int socket() const { return socket_; }
     bool has_started() const { return pid_ > 0; }
     /// Records that the child has been reaped.
@@ -210,7 +203,7 @@ public:
     /// Returns the child's line once it is complete, or an empty string if the child has died.
     std::optional<std::string> read_line() {
         char chunk[4096];
-        const ssize_t got = ::read(socket_, chunk, sizeof chunk);
+        const std::ptrdiff_t got = platform::read_some(socket_, chunk, sizeof chunk);
         if (got <= 0) return std::string();
         line_.append(chunk, static_cast<std::size_t>(got));
         if (!line_.ends_with('\n')) return {};
@@ -222,26 +215,19 @@ private:
     /// folder. Helpers are in the child's session. The leaders of their groups are watchdogs, which must
     /// stay.
     void kill_helpers() const {
-        ::kill(pid_, SIGSTOP); // It would restart them.
-        std::error_code error;
-        for (fs::directory_iterator it("/proc", error), end; it != end; it.increment(error))
-            if (const pid_t pid = std::atoi(it->path().filename().c_str());
-                pid > 0 && ::getsid(pid) == pid_ && ::getpgid(pid) != pid)
-                ::kill(pid, SIGKILL);
+        platform::send_signal(pid_, platform::sigstop); // It would restart them.
+        platform::kill_session_members(pid_);
     }
 
     [[noreturn]] static void be_host(const TemporaryCluster& plan, int socket) {
         // Detach from the terminal, whose Ctrl+C is meant for the command, and from our standard streams.
-        ::setsid();
-        const int nothing = ::open("/dev/null", O_RDWR | O_CLOEXEC);
-        ::dup2(nothing, STDIN_FILENO);
-        ::dup2(nothing, STDOUT_FILENO);
+        platform::detach_from_terminal();
         const int code = run_temporary_cluster(plan, socket);
-        ::_exit(code);
+        std::_Exit(code);
     }
 
     fs::path folder_;
-    pid_t pid_ = -1;
+    int pid_ = -1;
     int socket_ = -1;
     bool exited_ = false, keeps_folder_ = false;
     std::string line_;
@@ -249,30 +235,14 @@ private:
 
 namespace {
 
-/// Restores the original signal state and executes the command. On failure, writes errno to `error_pipe`.
-[[noreturn]] void exec_command(std::vector<std::string> words, pid_t parent, const sigset_t& mask,
-                               int error_pipe) {
-    ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (::getppid() != parent) ::_exit(exit_failed);
-    std::signal(SIGPIPE, SIG_DFL);
-    std::signal(SIGXFSZ, SIG_DFL);
-    pthread_sigmask(SIG_SETMASK, &mask, nullptr);
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    ::execvp(arguments[0], arguments.data());
-    const int reason = errno;
-    [[maybe_unused]] const auto written = ::write(error_pipe, &reason, sizeof reason);
-    ::_exit(reason == ENOENT ? not_found : exit_cannot_execute);
-}
 
 class CommandSupervisor {
 public:
-    CommandSupervisor(ClusterProcess& host, int signals, const sigset_t& before)
+    CommandSupervisor(ClusterProcess& host, int signals, const platform::Signals& before)
         : cluster_process_(host), signal_fd_(signals), original_mask_(before) {}
 
     int run(const std::vector<std::string>& command) {
-        while (!exit_code_ && line_.empty()) poll_once(STDIN_FILENO, false);
+        while (!exit_code_ && line_.empty()) poll_once(platform::standard_input, false);
         if (exit_code_) return *exit_code_;
         boost::json::error_code error;
         const auto response = boost::json::parse(line_, error);
@@ -282,34 +252,32 @@ public:
         if (info.contains("failure")) return report_failure(base::text_at(info, "failure"));
         if (command.empty()) {
             std::cout << line_ << std::flush;
-            while (!exit_code_) poll_once(STDIN_FILENO, true);
+            while (!exit_code_) poll_once(platform::standard_input, true);
             return *exit_code_;
         }
         export_cluster_variables(info);
         const auto begun = spawn_command(command, original_mask_);
         if (begun.pid < 0) return begun.code;
         command_pid_ = begun.pid;
-        while (!exit_code_) poll_once(STDIN_FILENO, false);
+        while (!exit_code_) poll_once(platform::standard_input, false);
         return *exit_code_;
     }
 
 private:
     void poll_once(int input, bool reads_input) {
-        pollfd waits[] = {{signal_fd_, POLLIN, 0},
-                          {cluster_process_died_ ? -1 : cluster_process_.socket(), POLLIN, 0},
-                          {reads_input ? input : -1, POLLIN, 0}};
+        platform::Watch waits[] = {{signal_fd_}, {cluster_process_died_ ? -1 : cluster_process_.socket()}, {reads_input ? input : -1}};
         if (terminating_ && platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers) &&
             command_pid_ > 0) {
             terminating_ = false;
-            ::kill(command_pid_, SIGKILL);
+            platform::send_signal(command_pid_, platform::sigkill);
             (void)report_failure("The command did not end after SIGTERM, and was killed.");
         }
-        if (::poll(waits, std::size(waits), terminating_ ? 50 : -1) < 0) return;
-        if (waits[0].revents != 0) on_signal();
-        if (waits[1].revents != 0) read_from_host();
-        if (waits[2].revents == 0) return;
+        if (platform::wait_readable(waits, terminating_ ? 50 : platform::no_timeout) < 0) return;
+        if (waits[0].is_ready) on_signal();
+        if (waits[1].is_ready) read_from_host();
+        if (!waits[2].is_ready) return;
         char chunk[4096];
-        if (::read(input, chunk, sizeof chunk) <= 0) exit_code_ = 0;
+        if (platform::read_some(input, chunk, sizeof chunk) <= 0) exit_code_ = 0;
     }
 
     void read_from_host() {
@@ -323,10 +291,11 @@ private:
     }
 
     void on_signal() {
-        signalfd_siginfo info{};
-        if (::read(signal_fd_, &info, sizeof info) != sizeof info) return;
-        const int signal = static_cast<int>(info.ssi_signo);
-        if (signal == SIGCHLD) return reap_children();
+        const auto received = platform::read_signal(signal_fd_);
+if (!received) return;
+
+const int signal = received->number;
+        if (signal == platform::sigchld) return reap_children();
         if (signal == SIGTERM) { // An interactive command may survive the other signals on purpose.
             terminating_ = true;
             platform::start_shutdown_watchdog();
@@ -334,25 +303,23 @@ private:
         }
         if (command_pid_ < 0) {
             if (is_termination_signal(signal)) exit_code_ = signal_exit_base + signal;
-        } else if (info.ssi_code != SI_KERNEL) { // The terminal signals the command directly.
-            ::kill(command_pid_, signal);
+        } else if (!received->is_from_terminal) { // The terminal signals the command directly.
+            platform::send_signal(command_pid_, signal);
         }
     }
 
     void reap_children() {
-        int status = 0;
-        for (pid_t pid = ::waitpid(-1, &status, WNOHANG); pid > 0; pid = ::waitpid(-1, &status, WNOHANG)) {
-            if (pid == cluster_process_.pid()) cluster_process_.mark_exited();
-            if (pid != command_pid_) continue;
-            exit_code_ = exit_code_of_status(status);
+        while (const auto ended = platform::poll_child(platform::any_child)) {
+if (ended->pid == cluster_process_.pid()) cluster_process_.mark_exited();
+if (ended->pid == command_pid_) exit_code_ = ended->code;
         }
     }
 
     ClusterProcess& cluster_process_;
     int signal_fd_;
-    const sigset_t& original_mask_;
+    const platform::Signals& original_mask_;
     std::string line_;
-    pid_t command_pid_ = -1;
+    int command_pid_ = -1;
     bool cluster_process_died_ = false; ///< The cluster process has died.
     bool terminating_ = false;          ///< SIGTERM has arrived, and the command has not been killed yet.
     std::optional<int> exit_code_;
@@ -362,17 +329,14 @@ int run(const Invocation& call) {
     auto plan = read_plan(call);
     if (!plan) return usage_error(plan.error().detail);
     // Block signals before creating anything that would need cleanup.
-    sigset_t handled, before;
-    sigemptyset(&handled);
-    sigaddset(&handled, SIGCHLD);
-    for (const int signal : forwarded_signals)
-        if (!is_ignored(signal)) sigaddset(&handled, signal);
-    pthread_sigmask(SIG_BLOCK, nullptr, &before);
-    pthread_sigmask(SIG_BLOCK, &handled, nullptr);
+    platform::Signals handled{platform::sigchld};
+for (const int signal : forwarded_signals)
+if (!platform::is_signal_ignored(signal)) handled.push_back(signal);
+const platform::Signals before = platform::block_signals(handled);
 
     if (const auto made = make_temporary_folder(*plan); !made) return report_failure(made.error().detail);
     ClusterProcess host(*plan);
-    const int signals = open_signalfd(handled);
+    const int signals = platform::open_signal_queue(handled);
     if (signals < 0 || !host.has_started())
         return report_failure("no process or file descriptor is left for a cluster; see 'ulimit -a'.");
     return CommandSupervisor(host, signals, before).run(call.arguments);
@@ -435,20 +399,20 @@ Commands run_commands() {
 
 void export_cluster_variables(const base::JsonObject& info) {
     const auto text = [&](const char* key) { return base::text_at(info, key); };
-    ::unsetenv(context_variable);
-    ::setenv(bootstrap_variable, text("bootstrap").c_str(), 1);
-    ::setenv(data_dir_variable, text("data_dir").c_str(), 1);
+    platform::unset_variable(context_variable);
+    platform::set_variable(bootstrap_variable, text("bootstrap").c_str());
+    platform::set_variable(data_dir_variable, text("data_dir").c_str());
     for (const auto& [key, variable] : from_features(&Feature::run_variables)) {
-        ::unsetenv(variable); // It belongs to another cluster.
-        if (info.contains(key)) ::setenv(variable, text(key).c_str(), 1);
+        platform::unset_variable(variable); // It belongs to another cluster.
+        if (info.contains(key)) platform::set_variable(variable, text(key).c_str());
     }
     if (info.contains("listeners"))
-        ::setenv("RIPARIUM_CLIENTS", (fs::path(text("data_dir")) / client_configs_folder).c_str(), 1);
+        platform::set_variable("RIPARIUM_CLIENTS", (fs::path(text("data_dir")) / client_configs_folder).c_str());
     for (const auto& [name, value] : base::object_at(info, "environment"))
         if (value.is_null())
-            ::unsetenv(std::string(name).c_str());
+            platform::unset_variable(std::string(name).c_str());
         else
-            ::setenv(std::string(name).c_str(), value.as_string().c_str(), 1);
+            platform::set_variable(std::string(name).c_str(), value.as_string().c_str());
 }
 
 void StartedCluster::keep_folder() const {
@@ -461,7 +425,7 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
     const auto process = std::make_shared<ClusterProcess>(*plan);
     std::optional<std::string> line;
     while (!line && process->has_started() && !is_cancelled())
-        if (pollfd wait{process->socket(), POLLIN, 0}; ::poll(&wait, 1, 100) > 0) line = process->read_line();
+        if (platform::wait_readable(process->socket(), 100) > 0) line = process->read_line();
     const base::JsonObject info = base::parse_object(line.value_or("")).value_or(base::JsonObject());
     if (!info.contains("data_dir"))
         return base::Error(base::ErrorCategory::aborted,
@@ -470,22 +434,14 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
     return StartedCluster{base::text_at(info, "data_dir"), process};
 }
 
-SpawnResult spawn_command(const std::vector<std::string>& words, const sigset_t& mask) {
-    int error_pipe[2];
-    if (::pipe2(error_pipe, O_CLOEXEC) != 0)
-        return {-1, report_failure("no file descriptors left; raise 'ulimit -n'.")};
-    const pid_t parent = ::getpid();
-    const pid_t pid = ::fork();
-    if (pid == 0) exec_command(words, parent, mask, error_pipe[1]);
-    ::close(error_pipe[1]);
-    int reason = 0;
-    const bool ran = ::read(error_pipe[0], &reason, sizeof reason) != sizeof reason;
-    ::close(error_pipe[0]);
-    if (pid < 0)
-        return {-1, report_failure(fmt::format("cannot start a process: {}.", std::strerror(errno)))};
-    if (ran) return {pid, 0};
-    ::waitpid(pid, nullptr, 0);
-    if (reason != ENOENT) {
+SpawnResult spawn_command(const std::vector<std::string>& words, const platform::Signals& mask) {
+    using Failure = platform::ForegroundChild::Failure;
+const auto [pid, failure, reason] = platform::spawn_in_foreground(words, mask);
+if (failure == Failure::none) return {pid, 0};
+
+if (failure == Failure::no_descriptor) return {-1, report_failure("no file descriptors left; raise 'ulimit -n'.")};
+if (failure == Failure::no_process) return {-1, report_failure(fmt::format("cannot start a process: {}.", std::strerror(reason)))};
+if (reason != ENOENT) {
         report_failure(fmt::format("{} cannot be run: {}.", words[0], std::strerror(reason)));
         return {-1, exit_cannot_execute};
     }
@@ -493,9 +449,6 @@ SpawnResult spawn_command(const std::vector<std::string>& words, const sigset_t&
     return {-1, not_found};
 }
 
-int exit_code_of_status(int status) {
-    return WIFSIGNALED(status) ? signal_exit_base + WTERMSIG(status) : WEXITSTATUS(status);
-}
 
 void remove_temporary_cluster(const fs::path& folder) {
     std::error_code error;

@@ -9,6 +9,7 @@
 #include "api/commands/topic_commands.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/commands/aws/cluster_account.h"
+#include "platform/signals.h"
 
 #include <filesystem>
 
@@ -39,13 +40,11 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
 void export_cluster_variables(const base::JsonObject& info);
 
 struct SpawnResult {
-    pid_t pid = -1;
+    int pid = -1;
     int code = 0; ///< If no process started: the exit code. The error has been printed.
 };
 /// Starts the command with the signal mask `mask`. It gets SIGTERM when this process ends.
-SpawnResult spawn_command(const std::vector<std::string>& words, const sigset_t& mask);
-/// Converts a status of waitpid() as shells do.
-int exit_code_of_status(int status);
+SpawnResult spawn_command(const std::vector<std::string>& words, const platform::Signals& mask);
 
 /// Deletes the folder and releases its reserved address range.
 void remove_temporary_cluster(const std::filesystem::path& folder);

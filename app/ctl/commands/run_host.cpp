@@ -9,12 +9,12 @@
 #include "base/json/members.h"
 #include "platform/shutdown.h"
 #include "session/local/security/approval_scan.h"
+#include "platform/descriptor.h"
+#include "platform/sockets.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <iostream>
-#include <poll.h>
-#include <sys/socket.h>
 
 namespace ctl {
 
@@ -76,17 +76,17 @@ std::string prepare_for_command(ClusterRunner& runner, std::optional<ClusterAcco
 void send_line_to(int socket, const std::string& line) {
     const std::string text = line + '\n';
     // If the peer has gone, the next poll() detects it.
-    [[maybe_unused]] const auto sent = ::send(socket, text.data(), text.size(), MSG_NOSIGNAL);
+    platform::send_text(socket, text);
 }
 
 /// Returns when the other process has closed its end, or the cluster has failed or did not finish starting.
 int run_until_peer_closes(ClusterRunner& runner, std::optional<ClusterAccount>& account,
                           const TemporaryCluster& plan, int socket) {
     bool ready_sent = false;
-    pollfd waits[] = {{socket, POLLIN, 0}, {runner.update_fd(), POLLIN, 0}};
+    platform::Watch waits[] = {{socket}, {runner.update_fd()}};
     for (;;) {
-        if (::poll(waits, 2, -1) < 0) continue;
-        if (waits[0].revents != 0) return 0;
+        if (platform::wait_readable(waits, platform::no_timeout) < 0) continue;
+        if (waits[0].is_ready) return 0;
         runner.drain_updates();
         const api::ClusterRow& row = runner.cluster();
         if (row.state == api::ClusterState::failed) {

@@ -10,22 +10,20 @@
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
-#include "platform/crash_handler.h"
 #include "platform/shutdown.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "session/local/topology/timings.h"
+#include "platform/descriptor.h"
+#include "platform/signals.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cstring>
 #include <fmt/format.h>
 #include <iostream>
-#include <poll.h>
-#include <sys/signalfd.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -168,20 +166,19 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
                         std::optional<ClusterAccount>& account, int signals) {
     bool printed = false;
     bool stopping = false;
-    pollfd waits[] = {{signals, POLLIN, 0}, {runner.update_fd(), POLLIN, 0}};
+    platform::Watch waits[] = {{signals}, {runner.update_fd()}};
     for (;;) {
-        if (::poll(waits, 2, -1) < 0) continue;
-        if (waits[0].revents != 0) {
-            signalfd_siginfo info{};
-            if (::read(signals, &info, sizeof info) > 0 && !stopping) {
+        if (platform::wait_readable(waits, platform::no_timeout) < 0) continue;
+        if (waits[0].is_ready) {
+            if (const auto signal = platform::read_signal(signals); signal && !stopping) {
                 stopping = true;
                 platform::begin_shutdown();
                 base::log::info("app", "SIG{}: stopping the cluster",
-                                ::sigabbrev_np(static_cast<int>(info.ssi_signo)));
+                                platform::signal_name(signal->number));
                 runner.stop();
             }
         }
-        if (waits[1].revents == 0) continue;
+        if (!waits[1].is_ready) continue;
         runner.drain_updates();
         const api::ClusterRow& cluster = runner.cluster();
         if (runner.is_ready() && !printed) {
@@ -206,13 +203,8 @@ int serve(const Invocation& call) {
     if (!arguments) return arguments.error();
     base::log::start(arguments->serve_options.level);
 
-    // Block the signals before any thread starts, so that they arrive only through the signalfd.
-    sigset_t stops;
-    sigemptyset(&stops);
-    sigaddset(&stops, SIGINT);
-    sigaddset(&stops, SIGTERM);
-    if (!platform::ignores_sighup()) sigaddset(&stops, SIGHUP);
-    const int signals = open_signalfd(stops);
+    // Block the signals before any thread starts, so that they arrive only through the queue.
+    const int signals = platform::open_signal_queue(platform::termination_signals());
     if (signals < 0) return report_failure("no file descriptors left; raise 'ulimit -n'.");
 
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});

@@ -10,6 +10,8 @@
 #include "platform/shutdown.h"
 #include "services/workload/load_generators.h"
 #include "session/contexts/librdkafka_settings.h"
+#include "platform/descriptor.h"
+#include "platform/signals.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -17,9 +19,6 @@
 #include <cmath>
 #include <fmt/format.h>
 #include <limits>
-#include <poll.h>
-#include <sys/signalfd.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -136,11 +135,9 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
 
 /// Waits up to one second. Returns true if a termination signal arrived.
 bool wait_for_termination_signal(int signals) {
-    pollfd wait{signals, POLLIN, 0};
-    if (::poll(&wait, 1, 1000) <= 0) return false;
-    signalfd_siginfo info{};
+    if (platform::wait_readable(signals, 1000) <= 0) return false;
     platform::begin_shutdown();
-    return ::read(signals, &info, sizeof info) > 0;
+    return platform::read_signal(signals).has_value();
 }
 
 /// Lists the brokers that a local cluster had at first, and those that it has now.
@@ -210,11 +207,8 @@ int workload(const Invocation& call) {
         if (!found) return report_failure(found.error().detail);
         schema = std::move(*found);
     }
-    sigset_t ends;
-    sigemptyset(&ends);
-    sigaddset(&ends, SIGINT);
-    sigaddset(&ends, SIGTERM);
-    const int signals = open_signalfd(ends); // Before any thread starts that could receive them.
+    // Block the signals before any thread starts that could receive them.
+const int signals = platform::open_signal_queue({SIGINT, SIGTERM});
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
 
     api::Feed feed;

@@ -1,10 +1,10 @@
 #include "app/ctl/records/copy_reporter.h"
 
-#include "platform/crash_handler.h"
 #include "app/ctl/command.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "platform/signals.h"
 
 #include <atomic>
 #include <cmath>
@@ -28,14 +28,11 @@ std::string time_left_text(double seconds) {
 } // namespace
 
 void catch_copy_interrupt(SecondInterrupt second) {
-    struct sigaction action{};
-    action.sa_handler = [](int) { copy_interrupted = true; };
-    action.sa_flags = SA_RESTART;
-    if (second == SecondInterrupt::terminates) action.sa_flags |= static_cast<int>(SA_RESETHAND);
-    for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
-    // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
-    action.sa_flags = SA_RESTART;
-    if (!platform::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
+    for (const int signal : platform::termination_signals()) {
+// A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
+const bool once = second == SecondInterrupt::terminates && signal != platform::sighup;
+platform::handle_signal(signal, [](int) { copy_interrupted = true; }, {.restarts_calls = true, .once = once});
+}
 }
 
 bool is_copy_interrupted() {

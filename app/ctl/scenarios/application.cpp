@@ -1,10 +1,11 @@
 #include "app/ctl/scenarios/application.h"
 
 #include "platform/process_group.h"
+#include "platform/process.h"
+#include "platform/signals.h"
 
 #include <csignal>
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -14,7 +15,7 @@ base::Result<> Application::start() {
     auto processes = std::make_unique<platform::ProcessGroup>();
     if (const auto started = processes->start(command_, {.input = {}, .merge_output = true}); !started)
         return started;
-    group_ = ::getpgid(processes->pid());
+    group_ = platform::process_group_of(processes->pid());
     is_terminating_ = false;
     output_bytes_ = 0;
     unexpected_end_.clear();
@@ -47,20 +48,20 @@ bool Application::record(const std::string& text, std::optional<int> exit_code) 
 /// The group's leader is its watchdog, which ignores SIGTERM and must keep running.
 void Application::signal_group(int signal) const {
     if (group_ <= 0) return;
-    ::kill(-group_, signal);
-    ::kill(group_, SIGCONT);
+    platform::send_signal(-group_, signal);
+    platform::send_signal(group_, platform::sigcont);
 }
 
 void Application::terminate() {
     const std::lock_guard lock(mutex_);
     is_terminating_ = true;
     signal_group(SIGTERM);
-    signal_group(SIGCONT);
+    signal_group(platform::sigcont);
 }
 
 void Application::freeze(bool frozen) {
     const std::lock_guard lock(mutex_);
-    signal_group(frozen ? SIGSTOP : SIGCONT);
+    signal_group(frozen ? platform::sigstop : platform::sigcont);
 }
 
 bool Application::is_running() const {

@@ -12,12 +12,13 @@
 #include "services/components/installer.h"
 #include "session/local/security/approval_store.h"
 #include "session/local/topology/address_registry.h"
+#include "platform/descriptor.h"
+#include "platform/process.h"
+#include "platform/spawn.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <poll.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -100,17 +101,16 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
                         fmt::join(missing, "\n  ripariumctl components install ")));
     const platform::Descriptor built_in = platform::memory_file(scenario.text);
     std::vector<std::string> words{"run", "--file",
-                                   scenario.file.empty() ? fmt::format("/proc/self/fd/{}", built_in.get())
+                                   scenario.file.empty() ? platform::descriptor_path(built_in.get())
                                                          : scenario.file.string()};
     words.insert(words.end(), scenario.lab->options.begin(), scenario.lab->options.end());
     auto before = platform::current_environment();
     auto cluster = start_temporary_cluster(parse_command_line(words).call, is_interrupted);
     if (!cluster) return cluster;
     const fs::path folder = fs::path(cluster->data_dir) / "lab";
-    std::error_code error;
     std::string script = fmt::format(
         "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
-        base::shell_quoted(fs::read_symlink("/proc/self/exe", error).parent_path().string()),
+        base::shell_quoted(platform::executable_path().parent_path().string()),
         context_variable);
     for (const auto& [name, value] : platform::current_environment())
         if (const auto old = before.extract(name); !old || old.mapped() != value)
@@ -169,10 +169,9 @@ private:
 };
 
 bool LabSession::goes_on() {
-    if (pollfd input{STDIN_FILENO, POLLIN, 0};
-        reads_input_ && input_.size() < 65536 && ::poll(&input, 1, 0) > 0) {
+    if (reads_input_ && input_.size() < 65536 && platform::wait_readable(platform::standard_input, 0) > 0) {
         char chunk[256];
-        const ssize_t size = ::read(STDIN_FILENO, chunk, sizeof chunk);
+        const std::ptrdiff_t size = platform::read_some(platform::standard_input, chunk, sizeof chunk);
         reads_input_ = size > 0;
         input_ += size > 0 ? std::string_view(chunk, static_cast<std::size_t>(size))
                   : input_.empty() || input_.ends_with('\n') ? "quit\n"

@@ -15,12 +15,12 @@
 #include "platform/private_files.h"
 #include "services/components/jars/files.h"
 #include "session/local/security/approval_store.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/spawn.h"
 
 #include <boost/json.hpp>
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -190,7 +190,7 @@ base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call
     // A link with the default name could have come with a stranger's files.
     const bool is_link = !call.has("--report") && std::filesystem::is_symlink(folder, error);
     std::filesystem::create_directories(folder, error);
-    if (is_link || error || ::access(folder.c_str(), W_OK) != 0)
+    if (is_link || error || !platform::can_access(folder, platform::Access::write))
         return scenario_option_error(fmt::format(
             "Cannot write the report to {}. Name another folder with --report.", folder.string()));
     // An earlier report must not stand for a run that writes none.
@@ -208,7 +208,7 @@ int scenario_run(const Invocation& call) {
         call.has("--data-dir") ? use_running_cluster(call) : start_scenario_cluster(call, *scenarios);
     if (!cluster) return report_invalid(cluster.error());
     // A second run would heal the faults of the first, which could then pass.
-    const platform::Descriptor lock = components::open_locked(cluster->data_dir, O_RDONLY, LOCK_EX | LOCK_NB);
+    const platform::Descriptor lock = platform::open_locked(cluster->data_dir, platform::LockMode::try_exclusive);
     if (!lock && errno == EWOULDBLOCK)
         return report_invalid({base::ErrorCategory::aborted,
                                "Another scenario is running on this cluster. Wait for it, or stop it."});

@@ -4,6 +4,9 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "platform/process_group.h"
+#include "platform/process.h"
+#include "platform/signals.h"
+#include "platform/spawn.h"
 
 #include <atomic>
 #include <boost/json.hpp>
@@ -70,8 +73,8 @@ base::Result<std::string> judge_output(const ScenarioStep& step, int code, const
 } // namespace
 
 void catch_interrupts() {
-    for (const int signal : {SIGINT, SIGTERM, SIGQUIT, SIGHUP})
-        if (std::signal(signal, [](int) { has_been_interrupted = true; }) == SIG_IGN && signal == SIGHUP)
+    for (const int signal : {SIGINT, SIGTERM, platform::sigquit, platform::sighup})
+        if (std::signal(signal, [](int) { has_been_interrupted = true; }) == SIG_IGN && signal == platform::sighup)
             std::signal(signal, SIG_IGN);
 }
 
@@ -91,8 +94,7 @@ void print_event(const Invocation& call, const char* name, base::JsonObject memb
 StepRunner::StepRunner(std::string data_dir, std::filesystem::path folder, std::function<bool()> goes_on)
     : data_dir_(std::move(data_dir)), context_{{}, platform::current_environment(), std::move(folder)},
       goes_on_(std::move(goes_on)) {
-    std::error_code error;
-    const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+    const auto program = platform::executable_path();
     program_ = program;
     auto& environment = context_.environment;
     environment["PATH"] = program.parent_path().string() + ':' +

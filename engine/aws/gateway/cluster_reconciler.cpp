@@ -25,8 +25,9 @@
 #include "session/local/tiered/offline_store.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 
-#include <unistd.h>
 
 namespace gateway {
 namespace {
@@ -308,12 +309,12 @@ void ClusterReconciler::delete_cluster() {
     if (!entry().adopted) {
         const std::filesystem::path document = entry().document, folder = entry().folder;
         if (const auto socket = local::connect_control_socket(folder)) {
-            ::close(*socket);
+            platform::close_descriptor(*socket);
             return; // Another process has just started it.
         }
         platform::PosixDisk disk;
         auto lock = local::DataDir(disk, folder).lock();
-        if (!lock && ::access(folder.c_str(), W_OK) == 0) return; // An offline operation is using the folder.
+        if (!lock && platform::can_access(folder, platform::Access::write)) return; // An offline operation is using the folder.
         if (gateway_.options().host) gateway_.options().host({HostRequest::close, document, {}});
         session_->set_wake({});
         session_.reset();

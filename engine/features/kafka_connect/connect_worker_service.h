@@ -8,6 +8,7 @@
 #include "features/kafka_connect/worker_access.h"
 #include "features/kafka_connect/workers/worker_pool.h"
 #include "features/schema_registry/schema_registry_service.h"
+#include "platform/spawn.h"
 
 #include <thread>
 

@@ -1,5 +1,7 @@
 #include "features/kafka_connect/plugin_service.h"
 
+#include "platform/thread.h"
+
 #include <algorithm>
 
 namespace kafka_connect {
@@ -49,7 +51,7 @@ void PluginService::enqueue(Change change) {
 void PluginService::start_first() {
     changes_.front().progress.step = "Installing";
     installer_ = std::jthread([this, change = changes_.front()](const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "installer");
+        platform::set_thread_name("installer");
         const auto report = [this](const components::InstallProgress& progress) {
             cluster_.control.post([this, progress] { changes_.front().progress = progress; });
         };

@@ -10,6 +10,7 @@
 #include "io/net/security_groups.h"
 #include "kafka/iam/sigv4.h"
 #include "services/components/child_process.h"
+#include "platform/spawn.h"
 
 #include <algorithm>
 #include <fmt/format.h>

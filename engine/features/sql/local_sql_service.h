@@ -8,6 +8,7 @@
 #include "features/sql/api/sql_row.h"
 #include "features/sql/client/managed_servers.h"
 #include "features/sql/declared_sql_service.h"
+#include "platform/spawn.h"
 
 namespace sql {
 

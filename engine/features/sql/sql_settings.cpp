@@ -9,6 +9,7 @@
 #include "session/contexts/files.h"
 #include "session/contexts/http_settings.h"
 #include "session/contexts/tls_material.h"
+#include "platform/spawn.h"
 
 #include <charconv>
 #include <fmt/format.h>

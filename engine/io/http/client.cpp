@@ -6,16 +6,17 @@
 #include "platform/lazy_library.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
+#include "platform/descriptor.h"
+#include "platform/peers.h"
+#include "platform/sockets.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <charconv>
 #include <curl/curl.h>
 #include <fmt/format.h>
 #include <mutex>
-#include <pthread.h>
-#include <sys/socket.h>
 #include <thread>
-#include <unistd.h>
 #include <utility>
 
 namespace http {
@@ -214,10 +215,10 @@ private:
 
     /// Child processes must not inherit the socket.
     static curl_socket_t open_socket(void* transfer, curlsocktype, curl_sockaddr* address) {
-        const int socket = ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+        const int socket = platform::open_native_socket(address->family, address->socktype, address->protocol);
         const bool is_proxy = static_cast<Transfer*>(transfer)->request_.authority == Authority::proxy;
-        if (socket < 0 || !is_proxy || net::mark_as_proxy(socket)) return socket;
-        ::close(socket);
+        if (socket < 0 || !is_proxy || platform::mark_as_proxy(socket)) return socket;
+        platform::close_descriptor(socket);
         return CURL_SOCKET_BAD;
     }
 
@@ -456,7 +457,7 @@ private:
     }
 
     void run(const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "http-client");
+        platform::set_thread_name("http-client");
         const std::stop_callback on_stop(stop, [this] { transfers_.wake(); });
         while (!stop.stop_requested()) {
             for (Task& task : take_queue())

@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "io/http/buffer_budget.h"
 #include "io/net/acceptors.h"
-#include "io/net/descriptor.h"
 #include "io/net/tls/tls_session.h"
+#include "platform/descriptor.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -522,7 +522,7 @@ void Server::Listener::accept(tcp::acceptor& acceptor) {
             });
             return;
         }
-        net::close_on_exec(socket.native_handle());
+        platform::close_on_exec(socket.native_handle());
         socket.set_option(tcp::no_delay(true), error);
         if (self->make_room() && acceptor.is_open())
             std::make_shared<Connection>(std::move(socket), self)->start();

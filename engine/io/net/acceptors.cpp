@@ -1,6 +1,7 @@
 #include "io/net/acceptors.h"
 
-#include "io/net/descriptor.h"
+#include "platform/descriptor.h"
+
 
 #include <boost/asio/io_context.hpp>
 
@@ -15,7 +16,7 @@ std::vector<tcp::acceptor> open_acceptors(boost::asio::io_context& context, cons
         const tcp::endpoint endpoint(boost::asio::ip::make_address(host, error), port);
         tcp::acceptor acceptor(context);
         if (!error) acceptor.open(endpoint.protocol(), error);
-        if (!error) close_on_exec(acceptor.native_handle());
+        if (!error) platform::close_on_exec(acceptor.native_handle());
         if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
         if (!error) acceptor.bind(endpoint, error);
         if (!error) acceptor.listen(tcp::acceptor::max_listen_connections, error);

@@ -1,11 +1,10 @@
 #include "io/net/address.h"
 
-#include <arpa/inet.h>
+#include "platform/addresses.h"
+#include "platform/sockets.h"
+
 #include <charconv>
 #include <fmt/format.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace net {
 namespace {
@@ -98,9 +97,10 @@ std::optional<Endpoint> first_endpoint_in_use(const AddressPlan& plan,
 
 std::optional<AddressParts> address_parts_of(const Endpoint& endpoint) {
     constexpr std::uint32_t loopback = 127;
-    in_addr address{};
-    if (inet_pton(AF_INET, endpoint.host.c_str(), &address) != 1) return {};
-    const std::uint32_t number = ntohl(address.s_addr);
+    const auto address = platform::parse_ipv4(endpoint.host);
+if (!address) return {};
+
+const std::uint32_t number = *address;
     const auto byte = [&](unsigned shift) { return static_cast<std::int32_t>((number >> shift) & 0xFFU); };
     if (number >> 24U != loopback || byte(16) == 0) return {};
     return AddressParts{byte(16), byte(8), byte(0)};
@@ -125,19 +125,7 @@ base::Result<AddressPlan> plan_addresses(const std::vector<AddressRequest>& requ
 }
 
 bool can_bind(const Endpoint& endpoint) {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(endpoint.port);
-    if (inet_pton(AF_INET, endpoint.host.c_str(), &address.sin_addr) != 1) return false;
-    const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (fd < 0) return false;
-    // Match the listener's options, so that a connection in TIME_WAIT does not count as "address in use".
-    const int on = 1;
-    setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-    const bool bound = bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-    const bool free = bound && listen(fd, 1) == 0;
-    ::close(fd);
-    return free;
+    return platform::can_listen(endpoint.host, endpoint.port);
 }
 
 } // namespace net

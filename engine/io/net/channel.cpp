@@ -2,22 +2,19 @@
 
 #include "base/assert.h"
 #include "base/log.h"
+#include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
 #include <atomic>
-#include <sys/sendfile.h>
-#include <sys/socket.h>
-#include <sys/uio.h>
 
 namespace net {
 namespace {
 
 constexpr std::size_t length_size = 4;
 constexpr std::size_t copy_threshold_bytes = 2048; // Below this size, copying is cheaper than an iovec.
-constexpr std::size_t max_iovecs = 128;
 /// The maximum time spent on one connection's pipelined requests before other connections are served.
 constexpr auto max_pipeline_time = std::chrono::milliseconds(20);
 constexpr base::Byte tls_handshake = 0x16; // The first byte of a TLS connection.
@@ -393,7 +390,7 @@ void Channel::flush() {
 bool Channel::send_once() {
     if (!has_output()) return false;
     std::size_t attempted = 0;
-    const ssize_t n = tls_                        ? send_encrypted(attempted)
+    const std::ptrdiff_t n = tls_                        ? send_encrypted(attempted)
                       : out_[out_head_].in_file() ? send_file(attempted)
                                                   : send_memory(attempted);
     if (n < 0 && errno == EINTR) return true;
@@ -410,29 +407,25 @@ bool Channel::send_once() {
 }
 
 /// Sends the in-memory segments with one gather write.
-ssize_t Channel::send_memory(std::size_t& attempted) {
-    iovec vectors[max_iovecs];
+std::ptrdiff_t Channel::send_memory(std::size_t& attempted) {
+    platform::SendPart vectors[platform::max_send_parts];
     std::size_t count = 0;
     const std::size_t waiting = out_.size() - out_head_;
-    for (; count < std::min(max_iovecs, waiting); ++count) {
+    for (; count < std::min(platform::max_send_parts, waiting); ++count) {
         const Segment& segment = out_[out_head_ + count];
         if (segment.in_file()) break;
-        vectors[count] = {const_cast<base::Byte*>(segment.data), segment.size};
+        vectors[count] = {segment.data, segment.size};
         attempted += segment.size;
     }
-    msghdr message{};
-    message.msg_iov = vectors;
-    message.msg_iovlen = count;
-    const int more = count < waiting ? MSG_MORE : 0; // File data follows.
-    return ::sendmsg(socket_->native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT | more);
+    const bool file_data_follows = count < waiting;
+return platform::send_parts(socket_->native_handle(), {vectors, count}, file_data_follows);
 }
 
 /// Sends from the page cache with zero copies. Returns 0 if the file has been truncated.
-ssize_t Channel::send_file(std::size_t& attempted) {
+std::ptrdiff_t Channel::send_file(std::size_t& attempted) {
     const Segment& segment = out_[out_head_];
     attempted = segment.size;
-    auto position = static_cast<off_t>(segment.position);
-    return ::sendfile(socket_->native_handle(), segment.owner.file().descriptor, &position, segment.size);
+    return platform::send_from_file(socket_->native_handle(), segment.owner.file().descriptor, segment.position, segment.size);
 }
 
 void Channel::on_bytes_sent(std::size_t bytes) {

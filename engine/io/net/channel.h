@@ -89,8 +89,8 @@ private:
     void flush();
     bool send_once();
     void flush_before_close();
-    ssize_t send_memory(std::size_t& attempted);
-    ssize_t send_file(std::size_t& attempted);
+    std::ptrdiff_t send_memory(std::size_t& attempted);
+    std::ptrdiff_t send_file(std::size_t& attempted);
     void on_bytes_sent(std::size_t bytes);
     void wait_writable();
     void drop_output(std::size_t bytes);
@@ -103,8 +103,8 @@ private:
     bool do_handshake();
     void refuse_tls();
     void encrypt_output();
-    ssize_t encrypt_next_segment();
-    ssize_t send_encrypted(std::size_t& attempted);
+    std::ptrdiff_t encrypt_next_segment();
+    std::ptrdiff_t send_encrypted(std::size_t& attempted);
 
     Listener::State* owner_; // Valid while `open_`.
     std::optional<boost::asio::ip::tcp::socket> socket_;

@@ -3,9 +3,10 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "io/net/channel.h"
-#include "io/net/descriptor.h"
 #include "platform/blackhole.h"
 #include "io/net/network_rules.h"
+#include "platform/descriptor.h"
+#include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -45,7 +46,7 @@ void discard_input(const std::shared_ptr<tcp::socket>& socket) {
     socket->async_wait(tcp::socket::wait_read, [socket](const boost::system::error_code& error) {
         constexpr std::size_t max_bytes = 1 << 20;
         if (error) return;
-        const auto discarded = ::recv(socket->native_handle(), nullptr, max_bytes, MSG_TRUNC | MSG_DONTWAIT);
+        const auto discarded = platform::discard_available(socket->native_handle(), max_bytes);
         if (discarded > 0 || (discarded < 0 && errno == EAGAIN)) discard_input(socket);
     });
 }
@@ -64,7 +65,7 @@ base::Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, ListenerConfi
     auto state = std::make_shared<State>(loop, std::move(config), handler);
     const tcp::endpoint endpoint(address, state->config.endpoint.port);
     state->acceptor.open(endpoint.protocol(), error);
-    if (!error) close_on_exec(state->acceptor.native_handle());
+    if (!error) platform::close_on_exec(state->acceptor.native_handle());
     if (!error) state->acceptor.set_option(boost::asio::socket_base::reuse_address(true), error);
     if (!error) state->acceptor.bind(endpoint, error);
     if (!error) state->acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
@@ -135,7 +136,7 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
         return back_off();
     }
     retry_delay = {};
-    close_on_exec(socket.native_handle());
+    platform::close_on_exec(socket.native_handle());
     accept();
     boost::system::error_code gone;
     const tcp::endpoint remote = socket.remote_endpoint(gone);

@@ -1,8 +1,9 @@
 #include "io/net/liveness_clock.h"
 
+#include "platform/thread.h"
+
 #include <algorithm>
 #include <ctime>
-#include <pthread.h>
 #include <utility>
 
 namespace net {
@@ -66,13 +67,7 @@ LivenessClock::Participant::~Participant() {
 }
 
 LivenessClock::Participant::CpuTime LivenessClock::Participant::cpu_time_of_this_thread() {
-    clockid_t id{};
-    pthread_getcpuclockid(pthread_self(), &id);
-    return [id]() -> Duration {
-        timespec used{};
-        clock_gettime(id, &used);
-        return std::chrono::seconds(used.tv_sec) + Duration(used.tv_nsec);
-    };
+    return platform::thread_cpu_clock();
 }
 
 Instant LivenessClock::Participant::check_in(Instant next_wake) {

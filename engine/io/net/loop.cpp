@@ -4,6 +4,8 @@
 #include "base/log.h"
 #include "io/net/faults/gate_executor.h"
 #include "io/net/liveness_clock.h"
+#include "platform/signals.h"
+#include "platform/thread.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -16,7 +18,6 @@
 #include <future>
 #include <map>
 #include <optional>
-#include <pthread.h>
 #include <thread>
 #include <vector>
 
@@ -45,12 +46,9 @@ private:
 };
 
 void init_loop_thread(const std::string& name) {
-    pthread_setname_np(pthread_self(), name.substr(0, 15).c_str());
-    // Block SIGPIPE: sendfile(2) has no MSG_NOSIGNAL, so a closed peer would kill the process.
-    sigset_t broken_pipe;
-    sigemptyset(&broken_pipe);
-    sigaddset(&broken_pipe, SIGPIPE);
-    pthread_sigmask(SIG_BLOCK, &broken_pipe, nullptr);
+    platform::set_thread_name(name);
+// Otherwise send_from_file() to a closed peer would kill the process.
+platform::block_signals({platform::sigpipe});
 }
 
 } // namespace

@@ -1,7 +1,8 @@
 #include "io/net/network_rules.h"
 
+#include "platform/addresses.h"
+
 #include <algorithm>
-#include <arpa/inet.h>
 #include <charconv>
 #include <fmt/format.h>
 
@@ -62,12 +63,14 @@ std::string text_of(const NetworkRule& rule) {
 }
 
 std::optional<NetworkRules::Address> NetworkRules::address_of(const std::string& text) {
-    Address address{};
-    if (inet_pton(AF_INET6, text.c_str(), address.data()) == 1) return address;
-    constexpr std::size_t v4_at = 12;
-    address[v4_at - 2] = address[v4_at - 1] = 0xff;
-    if (inet_pton(AF_INET, text.c_str(), address.data() + v4_at) == 1) return address;
-    return {};
+    const auto bytes = platform::parse_ip(text);
+if (bytes.empty()) return {};
+
+// An IPv4 address keeps the prefix ::ffff:0:0/96. An IPv6 address overwrites it.
+Address address{};
+address[10] = address[11] = 0xff;
+std::ranges::copy_backward(bytes, address.end());
+return address;
 }
 
 Result<NetworkRules::Entry> NetworkRules::entry_of(const NetworkRule& rule) {

@@ -1,59 +1,30 @@
-// Identifies who is at the other end of a local TCP connection (.github/SECURITY.md). Any thread.
-// io.riparium.access has the same rules for the Java helpers. Sources: sock_diag(7), proc(5).
+// Identifies who is at the other end of a connection between two endpoints. platform/peers.h has the rules. Any thread.
 #pragma once
 
 #include "io/net/address.h"
+#include "platform/peers.h"
 
 namespace net {
 
-/// The principal behind a connection. All but `stranger` run as the same user as this process.
-enum class PeerKind {
-    stranger, ///< Another user, machine or container, or a peer that cannot be identified.
-    owner,    ///< A program that the user started, or Riparium acting for the user.
-    proxy,    ///< Riparium acting for somebody else. See mark_as_proxy().
-    connect_worker,
-    sql_server,
-    function, ///< The AWS emulator or a Lambda function.
-};
+using platform::Peer;
+using platform::PeerKind;
 
-/// Identifies the client at `remote` of a connection that was accepted at `local`. A process is a helper if
-/// it has the mark of platform/helper_mark.h, whichever Riparium process started it.
-/// The first call for a connection of the same user searches /proc, which takes milliseconds. Other calls
-/// make one kernel lookup. A client that has closed its socket is a stranger.
-PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);
+inline Peer identify_peer_process(const Endpoint& local, const Endpoint& remote) {
+return platform::identify_peer_process({local.host, local.port}, {remote.host, remote.port});
+}
 
-struct Peer {
-    PeerKind kind = PeerKind::stranger;
-    int pid = 0;              ///< A process that has the socket open. Unspecified for a stranger.
-    bool is_admitted = false; ///< See mark_as_admitted().
-};
-/// Like identify_peer().
-Peer identify_peer_process(const Endpoint& local, const Endpoint& remote);
+inline PeerKind identify_peer(const Endpoint& local, const Endpoint& remote) {
+return identify_peer_process(local, remote).kind;
+}
 
-/// Makes every process identify `socket` as PeerKind::proxy. Call it before connecting, and do not connect
-/// if it returns false.
-[[nodiscard]] bool mark_as_proxy(int socket);
-
-/// Tells the listeners of every process that the AWS gateway has already applied the security groups to
-/// `socket` (decision 0149). Call it before connecting, and after mark_as_proxy(). If it fails, the listener
-/// treats the client like any local program.
-void mark_as_admitted(int socket);
-
-/// Whether the server at `remote`, to which this process has connected from `local`, runs as the same user.
-/// The server need not have accepted the connection yet. It does not block.
-bool is_own_server(const Endpoint& local, const Endpoint& remote);
-
-/// The same for a connected socket. It is true where can_identify_peers() is false, so that clusters work
-/// there.
-bool reaches_own_server(int socket);
+inline bool is_own_server(const Endpoint& local, const Endpoint& remote) {
+return platform::is_own_server({local.host, local.port}, {remote.host, remote.port});
+}
 
 /// The client's address for network rules and IAM policies. They must not depend on how it resolves
 /// localhost.
 inline std::string source_address(const Endpoint& remote) {
     return remote.host == "::1" ? "127.0.0.1" : remote.host;
 }
-
-/// False in sandboxes without sock_diag. There, every client is a stranger and no server is this user's.
-bool can_identify_peers();
 
 } // namespace net

@@ -2,7 +2,8 @@
 
 #include "base/log.h"
 #include "io/net/acceptors.h"
-#include "io/net/descriptor.h"
+#include "platform/descriptor.h"
+#include "platform/peers.h"
 
 #include <array>
 #include <boost/asio/io_context.hpp>
@@ -49,7 +50,7 @@ public:
         target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
             self->timeout_.cancel();
             if (failed) return self->connect(index + 1);
-            if (!reaches_own_server(self->target_.native_handle())) return self->connect(index + 1);
+            if (!platform::reaches_own_server(self->target_.native_handle())) return self->connect(index + 1);
             self->connected_ = true;
             self->pump(self->client_, self->target_, self->requests_);
             self->pump(self->target_, self->client_, self->responses_);
@@ -70,8 +71,8 @@ private:
         target_.close(error);
         const auto source = client_.remote_endpoint(error).address();
         if (!error) target_.open(tcp::v4(), error);
-        if (error || (!for_owner_ && !mark_as_proxy(target_.native_handle()))) return false;
-        close_on_exec(target_.native_handle());
+        if (error || (!for_owner_ && !platform::mark_as_proxy(target_.native_handle()))) return false;
+        platform::close_on_exec(target_.native_handle());
         target_.set_option(tcp::no_delay(true), error);
         client_.set_option(tcp::no_delay(true), error);
         if (source.is_v4()) target_.bind({source, 0}, error);
@@ -126,7 +127,7 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
     }
 
     void relay(tcp::socket client) {
-        close_on_exec(client.native_handle());
+        platform::close_on_exec(client.native_handle());
         std::erase_if(relays, [](const std::weak_ptr<Relay>& relay) { return relay.expired(); });
         if (relays.size() >= max_relays) return;
         if (only && !is_connection_of(*only, client)) return warn_of_refusal(client);

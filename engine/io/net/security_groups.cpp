@@ -4,12 +4,11 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "io/net/peer_user.h"
+#include "platform/process.h"
 
 #include <algorithm>
 #include <boost/asio/ip/network_v4.hpp>
 #include <fmt/format.h>
-#include <fstream>
-#include <unistd.h>
 
 namespace net {
 namespace {
@@ -37,8 +36,7 @@ bool rule_has_port(const IngressRule& rule, std::uint16_t port) {
 bool read_placement(int pid, Placement& placement) {
     constexpr std::size_t max_value_bytes = 512;
     bool found = false;
-    std::ifstream environment(fmt::format("/proc/{}/environ", pid));
-    for (std::string entry; std::getline(environment, entry, '\0');) {
+    for (const std::string& entry : platform::environment_of(pid)) {
         const std::string_view name = std::string_view(entry).substr(0, entry.find('='));
         if (name.size() == entry.size() || (name != subnet_variable && name != security_groups_variable))
             continue;
@@ -134,7 +132,7 @@ std::string SecurityGroups::missing_rule(const Endpoint& local, const Endpoint& 
     Placement client = now->local_client;
     if (peer.kind == PeerKind::stranger || peer.kind == PeerKind::proxy)
         return now->missing_rule(address, client, port);
-    if (peer.pid == ::getpid()) return {};
+    if (peer.pid == platform::process_id()) return {};
     const bool is_helper = peer.kind == PeerKind::connect_worker || peer.kind == PeerKind::sql_server;
     if (!read_placement(peer.pid, client) && is_helper) return {};
     return now->missing_rule(address, client, port);

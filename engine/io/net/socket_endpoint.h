@@ -2,20 +2,18 @@
 #pragma once
 
 #include "io/net/address.h"
+#include "platform/addresses.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <optional>
 
 namespace net {
 
-/// One end of a socket. `query` is getsockname or getpeername; the latter fails unless it is connected.
-inline std::optional<Endpoint> socket_endpoint(int socket, int (*query)(int, sockaddr*, socklen_t*)) {
-    boost::asio::ip::tcp::endpoint endpoint;
-    auto size = static_cast<socklen_t>(endpoint.capacity());
-    if (query(socket, endpoint.data(), &size) != 0) return std::nullopt;
-    const auto family = endpoint.data()->sa_family;
-    if (family != AF_INET && family != AF_INET6) return std::nullopt;
-    return Endpoint(endpoint.address().to_string(), endpoint.port());
+/// One end of a socket. Only a connected one has a remote end.
+inline std::optional<Endpoint> socket_endpoint(int socket, platform::SocketEnd end) {
+const auto address = platform::socket_address(socket, end);
+if (!address) return std::nullopt;
+return Endpoint(address->host, address->port);
 }
 
 } // namespace net

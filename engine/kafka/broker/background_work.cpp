@@ -1,8 +1,9 @@
 #include "kafka/broker/background_work.h"
 
+#include "platform/thread.h"
+
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
-#include <pthread.h>
 
 #include <mutex>
 #include <utility>
@@ -59,7 +60,7 @@ BackgroundWork::Task BackgroundWork::store(Task done) {
 void BackgroundWork::run(Task work, Task done) {
     boost::asio::post(worker_thread(),
                       [mailbox = mailbox_, work = std::move(work), schedule = store(std::move(done))] {
-                          pthread_setname_np(pthread_self(), "worker");
+                          platform::set_thread_name("worker");
                           if (mailbox->open()) work();
                           schedule();
                       });

@@ -7,8 +7,8 @@
 #include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/wire/api_table.h"
+#include "platform/resources.h"
 
-#include <sys/resource.h>
 
 namespace broker {
 
@@ -119,14 +119,9 @@ void Meter::sample_while_frozen() {
 }
 
 void Meter::read_resources() {
-    rusage usage{};
-    ::getrusage(RUSAGE_THREAD, &usage);
-    const auto since = [](const timeval& time, std::int64_t& before) {
-        const std::int64_t us = time.tv_sec * 1'000'000 + time.tv_usec;
-        return us - std::exchange(before, us);
-    };
-    count(Counter::cpu_user_us, since(usage.ru_utime, user_us_));
-    count(Counter::cpu_system_us, since(usage.ru_stime, system_us_));
+    const auto usage = platform::thread_cpu_usage().value_or(platform::CpuUsage());
+count(Counter::cpu_user_us, usage.user_us - std::exchange(user_us_, usage.user_us));
+count(Counter::cpu_system_us, usage.system_us - std::exchange(system_us_, usage.system_us));
     count(Counter::read_bytes, disk_.reads.bytes.exchange(0));
     count(Counter::reads, disk_.reads.operations.exchange(0));
     count(Counter::read_ns, disk_.reads.ns.exchange(0));

@@ -5,9 +5,9 @@
 #include "kafka/capture/frames.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/json.h"
+#include "platform/addresses.h"
 
 #include <algorithm>
-#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <map>
 
@@ -52,9 +52,8 @@ using TcpEndpoint = std::pair<std::uint32_t, std::uint16_t>;
 
 TcpEndpoint parse_tcp_endpoint(const std::string& text) {
     const std::size_t colon = text.rfind(':');
-    in_addr address{};
-    ::inet_pton(AF_INET, text.substr(0, colon).c_str(), &address);
-    return {ntohl(address.s_addr), static_cast<std::uint16_t>(std::atoi(text.c_str() + (colon + 1)))};
+    const std::uint32_t address = platform::parse_ipv4(text.substr(0, colon)).value_or(0);
+    return {address, static_cast<std::uint16_t>(std::atoi(text.c_str() + (colon + 1)))};
 }
 
 } // namespace

@@ -7,9 +7,9 @@
 #include "kafka/wire/messages/groups/share_fetch.h"
 #include "kafka/wire/messages/produce.h"
 #include "kafka/wire/registry.h"
+#include "platform/descriptor.h"
 
 #include <algorithm>
-#include <unistd.h>
 
 namespace capture {
 
@@ -36,8 +36,8 @@ std::vector<base::Byte> copy_first_bytes(std::span<const base::Buffer> parts, st
             bytes.insert(bytes.end(), part.data(), part.data() + wanted);
         } else if (wanted > 0) {
             bytes.resize(at + wanted);
-            if (::pread(part.file().descriptor, &bytes[at], wanted,
-                        static_cast<off_t>(part.file().position)) < 0)
+            if (platform::read_some_at(part.file().descriptor, &bytes[at], wanted,
+                        part.file().position) < 0)
                 bytes.resize(at);
         }
     }

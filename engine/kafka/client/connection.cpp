@@ -9,13 +9,12 @@
 #include "kafka/wire/limits.h"
 #include "kafka/wire/messages/api_versions.h"
 #include "kafka/wire/messages/metadata.h"
+#include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/write.hpp>
 
 #include <algorithm>
-#include <sys/socket.h>
-#include <sys/uio.h>
 
 namespace client {
 namespace {
@@ -120,14 +119,11 @@ void Connection::State::write() {
 void Connection::State::write_immediately() {
     constexpr std::size_t max_parts = 64;
     while (!unsent.empty()) {
-        iovec parts[max_parts];
+        platform::SendPart parts[max_parts];
         const std::size_t count = std::min(max_parts, unsent.size());
         for (std::size_t i = 0; i < count; ++i)
-            parts[i] = {const_cast<base::Byte*>(unsent[i].data()), unsent[i].size()};
-        msghdr message{};
-        message.msg_iov = parts;
-        message.msg_iovlen = count;
-        const ssize_t sent = ::sendmsg(socket.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+            parts[i] = {unsent[i].data(), unsent[i].size()};
+const std::ptrdiff_t sent = platform::send_parts(socket.native_handle(), {parts, count});
         if (sent <= 0) return;
         on_written(static_cast<std::size_t>(sent));
         std::size_t left = static_cast<std::size_t>(sent);

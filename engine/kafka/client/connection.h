@@ -9,6 +9,7 @@
 #include "io/net/address.h"
 #include "io/net/faults/links.h"
 #include "kafka/wire/message.h"
+#include "platform/peers.h"
 
 #include <boost/asio/awaitable.hpp>
 #include <memory>
@@ -49,7 +50,7 @@ struct ConnectionOptions {
     std::shared_ptr<net::Links> observed_links;
     /// Without TLS, the broker must run as this user (decision 0111). A link table implies this.
     bool requires_own_server = false;
-    bool is_admitted = false; ///< See net::mark_as_admitted().
+    bool is_admitted = false; ///< See platform::mark_as_admitted().
     /// The TLS configuration; null for plaintext. With a link table, TLS is used only if the listener uses
     /// it. connect() completes the handshake.
     std::shared_ptr<const net::TlsContext> tls;

@@ -1,15 +1,16 @@
 // Reaching the peer: name lookup, TCP and the SOCKS5 handshake. Source: RFC 1928.
 #include "io/net/completion_token.h"
-#include "io/net/descriptor.h"
 #include "io/net/peer_user.h"
 #include "kafka/client/connection_state.h"
 #include "kafka/client/handoff.h"
+#include "platform/addresses.h"
+#include "platform/descriptor.h"
+#include "platform/peers.h"
 
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
 #include <algorithm>
-#include <netdb.h>
 #include <thread>
 
 namespace client {
@@ -23,26 +24,23 @@ constexpr char socks_version = 5, socks_no_authentication = 0, socks_connect = 1
 constexpr char socks_ipv4 = 1, socks_domain_name = 3, socks_ipv6 = 4;
 
 struct HostLookup {
-    int status = 0; // The result of getaddrinfo().
+    std::string failure; // Empty if the name is merely unknown.
     std::vector<tcp::endpoint> addresses;
 
     HostLookup() = default;
 };
 
 HostLookup look_up_host(const net::Endpoint& peer) {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo* list = nullptr;
-    HostLookup found;
-    found.status = ::getaddrinfo(peer.host.c_str(), std::to_string(peer.port).c_str(), &hints, &list);
-    if (found.status != 0) return found;
-    for (const addrinfo* entry = list; entry; entry = entry->ai_next) {
-        tcp::endpoint address;
-        if (entry->ai_addrlen > address.capacity()) continue;
-        std::memcpy(address.data(), entry->ai_addr, entry->ai_addrlen);
+    const platform::ResolvedHost resolved = platform::resolve_host(peer.host, peer.port);
+HostLookup found;
+found.failure = resolved.failure;
+
+for (const std::string& host : resolved.addresses) {
+boost::system::error_code invalid;
+const tcp::endpoint address(boost::asio::ip::make_address(host, invalid), peer.port);
+if (invalid) continue;
         if (std::ranges::count(found.addresses, address) == 0) found.addresses.push_back(address);
     }
-    ::freeaddrinfo(list);
     // As in Java, IPv4 comes first.
     std::ranges::stable_partition(found.addresses,
                                   [](const tcp::endpoint& a) { return a.address().is_v4(); });
@@ -126,10 +124,10 @@ Awaitable<base::Result<std::vector<tcp::endpoint>>> Connection::State::resolve(b
     if (!lookup.ready()) co_return dial_error(SetupProblem::timed_out, "the name lookup timed out");
     HostLookup found = lookup.take();
     if (!found.addresses.empty()) co_return std::move(found.addresses);
-    if (found.status == 0 || found.status == EAI_NONAME || found.status == EAI_NODATA)
+    if (found.failure.empty())
         co_return dial_error(SetupProblem::unknown_host, "the host name is unknown");
     co_return dial_error(SetupProblem::other,
-                         fmt::format("the name lookup failed: {}", ::gai_strerror(found.status)));
+                         fmt::format("the name lookup failed: {}", found.failure));
 }
 
 Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tcp::endpoint>& addresses,
@@ -140,8 +138,8 @@ Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tc
         socket.close(error);
         socket.open(addresses[i].protocol(), error);
         if (!error) {
-            net::close_on_exec(socket.native_handle());
-            if (options.is_admitted) net::mark_as_admitted(socket.native_handle());
+            platform::close_on_exec(socket.native_handle());
+            if (options.is_admitted) platform::mark_as_admitted(socket.native_handle());
             bind_source();
             // A silent address leaves time for the remaining ones.
             const base::Instant now = timeout_now();

@@ -2,6 +2,7 @@
 #include "io/net/completion_token.h"
 #include "io/net/peer_user.h"
 #include "kafka/client/connection_state.h"
+#include "platform/peers.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -138,7 +139,7 @@ Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant de
     socket.set_option(tcp::no_delay(true), ignored);
     // Another user can listen on the address of a dead node, and would supply records or metadata.
     if ((links || options.observed_links || options.requires_own_server) && !wants_tls() &&
-        !net::reaches_own_server(socket.native_handle()))
+        !platform::reaches_own_server(socket.native_handle()))
         co_return setup_error(SetupProblem::closed, "it closed the connection, or is another user's program");
     if (options.socks_proxy) {
         enter_stage(SetupStage::proxy);

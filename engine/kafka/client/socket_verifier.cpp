@@ -5,6 +5,8 @@
 #include "io/net/socket_endpoint.h"
 #include "kafka/client/connection.h"
 #include "kafka/client/connection_setup.h"
+#include "platform/addresses.h"
+#include "platform/sockets.h"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -12,7 +14,6 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include <mutex>
-#include <sys/socket.h>
 
 namespace client {
 namespace {
@@ -23,9 +24,6 @@ constexpr auto first_verification_pause = std::chrono::milliseconds(5);
 constexpr auto max_verification_pause = std::chrono::milliseconds(200);
 constexpr auto refusal_lifetime = std::chrono::seconds(5);
 
-bool set_low_water_mark(int socket, int bytes) {
-    return ::setsockopt(socket, SOL_SOCKET, SO_RCVLOWAT, &bytes, sizeof bytes) == 0;
-}
 
 /// The held client has the same credentials and trusts the same CAs. It gets no further than the verifier,
 /// and reports the cause itself.
@@ -81,7 +79,7 @@ Awaitable<void> SocketVerifier::State::verify(HeldPtr socket) {
 std::shared_ptr<Connection> SocketVerifier::State::connection_beside(const HeldSocket& socket) {
     const auto expected = options();
     const std::lock_guard lock(mutex);
-    auto peer = net::socket_endpoint(socket.descriptor, ::getpeername);
+    auto peer = net::socket_endpoint(socket.descriptor, platform::SocketEnd::remote);
     if (!expected || !peer) return nullptr;
 
     // A name can have several addresses, so it is used only where a certificate must match it.
@@ -96,14 +94,14 @@ bool SocketVerifier::State::is_held(const HeldSocket& socket) {
 
 void SocketVerifier::State::release(HeldSocket& socket) {
     const std::lock_guard lock(mutex);
-    if (socket.descriptor >= 0) set_low_water_mark(std::exchange(socket.descriptor, -1), 1);
+    if (socket.descriptor >= 0) platform::set_low_water_mark(std::exchange(socket.descriptor, -1), 1);
 }
 
 void SocketVerifier::State::refuse(HeldSocket& socket, const base::Error& error) {
     const std::lock_guard lock(mutex);
     refusal = error;
     refused_at = std::chrono::steady_clock::now();
-    if (socket.descriptor >= 0) ::shutdown(std::exchange(socket.descriptor, -1), SHUT_RDWR);
+    if (socket.descriptor >= 0) platform::shut_down_socket(std::exchange(socket.descriptor, -1));
 }
 
 SocketVerifier::SocketVerifier(OptionsSource options) : state_(std::make_unique<State>()) {
@@ -116,7 +114,7 @@ SocketVerifier::~SocketVerifier() {
 }
 
 bool SocketVerifier::hold(int socket, std::string_view broker) {
-    if (!set_low_water_mark(socket, held_low_water_mark)) return false;
+    if (!platform::set_low_water_mark(socket, held_low_water_mark)) return false;
 
     const auto held = std::make_shared<State::HeldSocket>();
     held->descriptor = socket;

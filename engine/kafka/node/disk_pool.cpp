@@ -1,9 +1,9 @@
 #include "kafka/node/disk_pool.h"
 #include "base/log.h"
 #include "platform/shutdown.h"
+#include "platform/thread.h"
 
 #include <algorithm>
-#include <pthread.h>
 #include <string>
 #include <utility>
 
@@ -80,7 +80,7 @@ DiskPool::DiskPool(std::size_t threads) {
             base::log::set_journal(journal);
             work();
         });
-        pthread_setname_np(threads_.back().native_handle(), ("disk-" + std::to_string(i)).c_str());
+        platform::set_thread_name(threads_.back().native_handle(), "disk-" + std::to_string(i));
     }
 }
 

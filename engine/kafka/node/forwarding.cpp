@@ -2,8 +2,8 @@
 
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/control_records.h"
+#include "platform/addresses.h"
 
-#include <arpa/inet.h>
 #include <array>
 
 namespace node {
@@ -28,11 +28,8 @@ void encode_caller(const base::Caller& caller, wire::EnvelopeRequest& envelope, 
     for (const base::Buffer& part : wire::encode(principal, version))
         bytes.insert(bytes.end(), part.bytes().begin(), part.bytes().end());
 
-    std::array<base::Byte, sizeof(in6_addr)> address{};
-    if (inet_pton(AF_INET, caller.host.c_str(), address.data()) == 1)
-        envelope.client_host_address.assign(address.begin(), address.begin() + sizeof(in_addr));
-    else if (inet_pton(AF_INET6, caller.host.c_str(), address.data()) == 1)
-        envelope.client_host_address.assign(address.begin(), address.end());
+    const auto address = platform::parse_ip(caller.host);
+envelope.client_host_address.assign(address.begin(), address.end());
 }
 
 base::Result<base::Caller> decode_caller(const wire::EnvelopeRequest& envelope, net::PeerKind* peer) {
@@ -55,11 +52,9 @@ base::Result<base::Caller> decode_caller(const wire::EnvelopeRequest& envelope, 
     caller.principal.name = std::move(principal.name);
     if (!caller.node) caller.principal.type = std::move(principal.type);
 
-    const auto& address = envelope.client_host_address;
-    std::array<char, INET6_ADDRSTRLEN> text{};
-    const int family = address.size() == sizeof(in_addr) ? AF_INET : AF_INET6;
-    if (address.size() != sizeof(in_addr) && address.size() != sizeof(in6_addr)) return unreadable();
-    if (inet_ntop(family, address.data(), text.data(), text.size())) caller.host = text.data();
+    const auto host = platform::format_ip(envelope.client_host_address);
+if (!host) return unreadable();
+caller.host = *host;
     return caller;
 }
 

@@ -12,6 +12,7 @@
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/produce.h"
 #include "kafka/wire/registry.h"
+#include "platform/peers.h"
 
 #include <fmt/format.h>
 
@@ -65,7 +66,7 @@ net::PeerKind Request::peer() const {
     if (peer_) return *peer_;
     const net::Connection& from = connection();
     // Where peers cannot be identified, no helper works, so only the cluster's own clients count as nodes.
-    const bool is_own = from.az() != net::outside || (from.caller.node && !net::can_identify_peers());
+    const bool is_own = from.az() != net::outside || (from.caller.node && !platform::can_identify_peers());
     peer_ = is_own ? net::PeerKind::owner : net::identify_peer(from.local(), from.remote());
     return *peer_;
 }

@@ -6,14 +6,11 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
-#ifdef __linux__
 #include <linux/filter.h>
 #include <linux/sock_diag.h>
-#endif
 
 namespace platform {
 
-#if defined(__linux__) && defined(SO_ATTACH_FILTER)
 
 namespace {
 
@@ -52,16 +49,5 @@ std::uint32_t dropped_packets(int socket) {
     return counters[SK_MEMINFO_DROPS];
 }
 
-#else
-
-bool enable_blackhole(int, const std::string&) {
-    return false;
-}
-void disable_blackhole(int) {}
-std::uint32_t dropped_packets(int) {
-    return 0;
-}
-
-#endif
 
 } // namespace platform

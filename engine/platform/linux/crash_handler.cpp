@@ -79,9 +79,5 @@ void install_crash_handlers(const char* program) {
     std::signal(SIGXFSZ, SIG_IGN);
 }
 
-bool ignores_sighup() {
-    struct sigaction now{};
-    return ::sigaction(SIGHUP, nullptr, &now) == 0 && now.sa_handler == SIG_IGN;
-}
 
 } // namespace platform

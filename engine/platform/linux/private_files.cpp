@@ -1,6 +1,7 @@
 #include "platform/private_files.h"
 
 #include "base/log.h"
+#include "platform/descriptor.h"
 
 #include <cerrno>
 #include <fcntl.h>
@@ -18,13 +19,6 @@ namespace {
 
 constexpr std::size_t max_private_file_bytes = 1U << 20U;
 
-/// Closes its file descriptor on destruction.
-struct ScopedDescriptor {
-    int descriptor;
-    ~ScopedDescriptor() {
-        if (descriptor >= 0) ::close(descriptor);
-    }
-};
 
 base::Error private_file_error(const char* what, const fs::path& path) {
     const std::string why = std::system_category().message(errno);
@@ -43,9 +37,9 @@ bool write_all(int descriptor, std::string_view content) {
 }
 
 bool sync_folder(const fs::path& folder) {
-    const ScopedDescriptor directory{
+    const Descriptor directory{
         ::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-    return directory.descriptor >= 0 && ::fsync(directory.descriptor) == 0;
+    return directory.get() >= 0 && ::fsync(directory.get()) == 0;
 }
 
 } // namespace
@@ -80,10 +74,10 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
     temporary += ".tmp";
     ::unlink(temporary.c_str()); // A file left by a crash may have the wrong mode.
     {
-        const ScopedDescriptor file{
+        const Descriptor file{
             ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR)};
-        if (file.descriptor < 0 || !write_all(file.descriptor, content) ||
-            ::fdatasync(file.descriptor) != 0) {
+        if (file.get() < 0 || !write_all(file.get(), content) ||
+            ::fdatasync(file.get()) != 0) {
             const base::Error error = private_file_error("written", path);
             ::unlink(temporary.c_str());
             return error;
@@ -95,9 +89,9 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
 }
 
 base::Result<std::string> read_private_file(const fs::path& path) {
-    const ScopedDescriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+    const Descriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     struct stat info{};
-    if (file.descriptor < 0 || ::fstat(file.descriptor, &info) != 0) return private_file_error("read", path);
+    if (file.get() < 0 || ::fstat(file.get(), &info) != 0) return private_file_error("read", path);
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0)
         return base::Error(kafka::ErrorCode::kafka_storage_error,
                            fmt::format("Others may read {}, so it is not used. Run `chmod 600 {}` to make it "
@@ -110,7 +104,7 @@ base::Result<std::string> read_private_file(const fs::path& path) {
     std::string content(static_cast<std::size_t>(info.st_size), '\0');
     std::size_t filled = 0;
     while (filled < content.size()) {
-        const ssize_t count = ::read(file.descriptor, content.data() + filled, content.size() - filled);
+        const ssize_t count = ::read(file.get(), content.data() + filled, content.size() - filled);
         if (count < 0 && errno == EINTR) continue;
         if (count < 0) return private_file_error("read", path);
         if (count == 0) break;

@@ -2,6 +2,8 @@
 
 #include "base/rng.h"
 #include "base/text.h"
+#include "platform/process.h"
+#include "platform/sockets.h"
 
 #include <csignal>
 #include <fcntl.h>
@@ -12,6 +14,7 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 namespace platform {
 namespace {
@@ -68,15 +71,6 @@ std::string find_program(const std::string& name, std::string_view folders) {
     return {};
 }
 
-void send_line(const Descriptor& socket, std::string_view line) {
-    ::send(socket.get(), line.data(), line.size(), MSG_NOSIGNAL);
-}
-
-void reap(int pid) {
-    while (::waitpid(pid, nullptr, 0) < 0 && errno == EINTR) {
-    }
-}
-
 } // namespace
 
 base::Result<> ProcessGroup::start(const CommandLine& command, const Options& options) {
@@ -99,7 +93,7 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     if (prlimit.empty()) return start_error(name, "prlimit is missing. Install the package util-linux");
 
     int ends[2] = {-1, -1};
-    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return failure(errno);
+    if (!open_socket_pair(ends)) return failure(errno);
     lifeline_ = Descriptor(ends[0]);
     const Descriptor watchdog_input(ends[1]), input = memory_file(options.input);
     const Descriptor output = open_pipe(output_), errors = open_pipe(error_output_);
@@ -123,7 +117,7 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     if (program < 0) return failure(-program);
     program_ = program;
     const auto tenths = options.stop_timeout / std::chrono::milliseconds(100);
-    send_line(lifeline_, fmt::format("{} {} {}\n", program, tenths, mark));
+    send_text(lifeline_.get(), fmt::format("{} {} {}\n", program, tenths, mark));
     // Without pidfd_open (Linux 5.3), poll() notices the end only at its timeout.
     exit_event_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
     return {};
@@ -134,9 +128,9 @@ ProcessGroup::~ProcessGroup() {
     if (program_ != 0) {
         if (!exit_code_) {
             ::kill(program_, SIGKILL);
-            reap(program_);
+            wait_for_child(program_);
         }
-        send_line(lifeline_, "\n");
+        send_text(lifeline_.get(), "\n");
         siginfo_t info{};
         while (::waitid(P_PID, static_cast<id_t>(watchdog_), &info, WEXITED | WSTOPPED | WNOWAIT) < 0 &&
                errno == EINTR) {
@@ -144,7 +138,7 @@ ProcessGroup::~ProcessGroup() {
     }
     // The watchdog may have been killed or stopped. Its id cannot be reused before it is reaped.
     ::kill(-watchdog_, SIGKILL);
-    reap(watchdog_);
+    wait_for_child(watchdog_);
 }
 
 std::optional<int> ProcessGroup::poll(base::Duration timeout, std::string& output,

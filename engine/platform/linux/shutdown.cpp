@@ -1,12 +1,14 @@
 #include "platform/shutdown.h"
 
+#include "platform/signals.h"
+#include "platform/thread.h"
+
 #include <atomic>
 #include <csignal>
 #include <future>
 #include <mutex>
 #include <poll.h>
 #include <sys/eventfd.h>
-#include <sys/signalfd.h>
 #include <thread>
 #include <unistd.h>
 #include <vector>
@@ -50,7 +52,7 @@ void report_unfinished_steps() {
 }
 
 [[noreturn]] void watch_shutdown(int signals) {
-    pthread_setname_np(pthread_self(), "shutdown");
+    set_thread_name("shutdown");
     pollfd triggers[] = {{shutdown_event, POLLIN, 0}, {signals, POLLIN, 0}};
     while (::poll(triggers, 2, -1) <= 0) {
     }
@@ -69,14 +71,11 @@ void report_unfinished_steps() {
 void start_shutdown_watchdog(std::initializer_list<int> blocked_signals) {
     if (shutdown_event >= 0) return;
     shutdown_event = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    sigset_t watched, all, before;
-    sigemptyset(&watched);
-    for (const int signal : blocked_signals) sigaddset(&watched, signal);
-    // The thread inherits this mask, so it takes no signal away from the others.
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &before);
-    std::thread(watch_shutdown, ::signalfd(-1, &watched, SFD_CLOEXEC)).detach();
-    pthread_sigmask(SIG_SETMASK, &before, nullptr);
+
+// The thread inherits this mask, so it takes no signal away from the others.
+const Signals before = block_all_signals();
+std::thread(watch_shutdown, open_signal_queue(blocked_signals)).detach();
+set_signal_mask(before);
 }
 
 void begin_shutdown() {

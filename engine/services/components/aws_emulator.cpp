@@ -7,12 +7,11 @@
 #include "services/components/cache_layout.h"
 #include "services/components/embedded_files.h"
 #include "services/components/installer.h"
+#include "platform/files.h"
+#include "platform/sockets.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <mutex>
-#include <sys/socket.h>
-#include <sys/un.h>
 
 namespace components {
 namespace {
@@ -22,24 +21,23 @@ namespace fs = std::filesystem;
 /// Returns a path that fits in a socket address. A long one goes through a descriptor of the folder, which
 /// stays open because clients may keep the path.
 fs::path socket_path(const fs::path& folder, const std::string& name) {
-    if ((folder / name).native().size() < sizeof(sockaddr_un::sun_path)) return folder / name;
+    if (platform::fits_local_address(folder / name)) return folder / name;
     static std::mutex mutex;
     static std::map<fs::path, int> descriptors;
     const std::lock_guard lock(mutex);
-    const int opened = ::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC);
-    if (opened < 0) return folder / name;
-    const auto [entry, is_new] = descriptors.emplace(folder, opened);
-    if (!is_new)
-        ::dup3(platform::Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
-    return fmt::format("/proc/self/fd/{}/{}", entry->second, name);
+    platform::Descriptor opened = platform::open_folder_reference(folder);
+if (!opened) return folder / name;
+
+if (descriptors.contains(folder))
+platform::redirect_descriptor(descriptors[folder], opened.get()); // The folder may be a new one.
+else
+descriptors[folder] = opened.release();
+return platform::descriptor_path(descriptors[folder]) + '/' + name;
 }
 
 bool accepts_connections(const fs::path& path) {
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    path.native().copy(address.sun_path, sizeof address.sun_path - 1);
-    const platform::Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-    return ::connect(probe.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+    const platform::Descriptor probe = platform::open_local_socket(platform::LocalSocketType::nonblocking_stream);
+return platform::connect_local(probe.get(), path);
 }
 
 /// Lambda functions inherit this. It has none of the user's AWS settings, and HOME hides ~/.aws.
@@ -95,7 +93,7 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     }
 
     const auto python = platform::read_private_file(layout.python_file);
-    const bool python_exists = python && ::access(python->c_str(), X_OK) == 0;
+    const bool python_exists = python && platform::can_access(*python, platform::Access::execute);
 
     // The name is new, so that the readiness check cannot reach the emulator of a Riparium that was killed.
     const std::string name = fmt::format("{:x}.sock", base::SystemClock().now().time_since_epoch().count());

@@ -8,11 +8,11 @@
 #include "services/components/child_process.h"
 #include "services/components/jars/files.h"
 #include "services/components/jars/package_builder.h"
+#include "platform/files.h"
+#include "platform/spawn.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <sys/file.h>
 #include <thread>
 
 namespace components {
@@ -36,9 +36,7 @@ constexpr int python_too_old = 10, pip_missing = 11;
 
 /// Returns an empty descriptor and sets errno on failure. EWOULDBLOCK means that the lock is held.
 platform::Descriptor try_lock(const fs::path& path) {
-    platform::Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-    if (file && ::flock(file.get(), LOCK_EX | LOCK_NB) != 0) return platform::Descriptor();
-    return file;
+    return platform::open_locked(path, platform::LockMode::try_exclusive, platform::LockFile::create);
 }
 
 base::Error folder_error(const fs::path& folder, const std::error_code& cause) {
@@ -179,7 +177,7 @@ private:
     base::Result<> publish(const fs::path& staged) {
         const auto written = platform::write_private_file(staged / layout_.python_file.filename(), python_);
         if (!written) return written;
-        ::syncfs(platform::Descriptor(::open(staged.c_str(), O_RDONLY | O_CLOEXEC)).get());
+        platform::sync_file_system(platform::open_for_reading(staged));
         fs::remove_all(layout_.installation);
         fs::rename(staged, layout_.installation);
         std::error_code ignored;
@@ -219,7 +217,7 @@ bool is_installed(const Component& component, const fs::path& cache) {
     if (cache.empty()) return false;
     if (!component.java_modules.empty())
         return PackageStore(component, cache).is_installed(embedded_package(component.name));
-    return ::access(CacheLayout(component, cache).python_file.c_str(), F_OK) == 0;
+    return platform::can_access(CacheLayout(component, cache).python_file, platform::Access::exists);
 }
 
 base::Result<> install(const Component& component, const fs::path& cache, const ProgressCallback& on_progress,

@@ -1,10 +1,12 @@
 #include "services/components/reconciler_thread.h"
 
+#include "platform/thread.h"
+
 namespace components {
 
 ReconcilerThread::ReconcilerThread(const char* name, Pass pass)
     : thread_([this, name, pass = std::move(pass)](const std::stop_token& stop) {
-          pthread_setname_np(pthread_self(), name);
+          platform::set_thread_name(name);
           run(pass, stop);
       }) {}
 

@@ -2,21 +2,21 @@
 
 #include "platform/private_files.h"
 #include "services/components/jars/files.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
 
 namespace components {
 
 base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesystem::path& parent) {
     if (const auto made = platform::make_private_folder(parent); !made) return made.error();
     // This keeps other processes from deleting the new folder before it is locked.
-    const platform::Descriptor parent_lock = open_locked(parent, O_RDONLY, LOCK_EX);
+    const platform::Descriptor parent_lock = platform::open_locked(parent, platform::LockMode::exclusive);
     for (std::error_code ignored; const auto& other : folder_entries(parent))
-        if (open_locked(other, O_RDONLY, LOCK_EX | LOCK_NB)) remove_all(other, ignored);
+        if (platform::open_locked(other, platform::LockMode::try_exclusive)) remove_all(other, ignored);
     std::string name = parent / "XXXXXX";
-    if (::mkdtemp(name.data())) return std::unique_ptr<StateFolder>(new StateFolder(name));
+    if (platform::create_unique_folder(name)) return std::unique_ptr<StateFolder>(new StateFolder(name));
     const std::string cause = std::generic_category().message(errno);
     return base::Error(
         base::ErrorCategory::io,
@@ -24,7 +24,7 @@ base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesy
 }
 
 StateFolder::StateFolder(std::filesystem::path path)
-    : path_(std::move(path)), lock_(open_locked(path_, O_RDONLY, LOCK_EX)) {}
+    : path_(std::move(path)), lock_(platform::open_locked(path_, platform::LockMode::exclusive)) {}
 
 StateFolder::~StateFolder() {
     std::error_code ignored;

@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "platform/process_group.h"
+#include "platform/thread.h"
 
 #include <atomic>
 #include <condition_variable>
@@ -63,7 +64,7 @@ struct Supervisor::State {
     std::jthread thread; ///< Last, so that it is joined first.
 
     void run(const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "supervisor");
+        platform::set_thread_name("supervisor");
         for (;;) {
             const std::string cause = run_once(stop);
             if (should_stop_program(stop)) return;

@@ -3,6 +3,7 @@
 #include "platform/shutdown.h"
 #include "platform/spawn.h"
 #include "io/http/client.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <condition_variable>
@@ -93,7 +94,7 @@ void Actions::run(const api::Alarm& alarm, const std::string& message) {
         if (!action.thread.joinable())
             action.thread =
                 std::jthread([&action, journal = base::log::journal()](const std::stop_token& stop) {
-                    pthread_setname_np(pthread_self(), "alarms");
+                    platform::set_thread_name("alarms");
                     base::log::set_journal(journal);
                     action.work(stop);
                 });

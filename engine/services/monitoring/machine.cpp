@@ -1,23 +1,22 @@
 #include "services/monitoring/machine.h"
 
-#include <fstream>
-#include <unistd.h>
+#include "platform/resources.h"
+
 
 namespace monitoring {
 
 metrics::MachineStats read_machine_stats(platform::Disk& disk, const std::filesystem::path& folder) {
-    metrics::MachineStats it;
-    const std::pair<std::string_view, std::int64_t*> wanted[] = {
-        {"MemTotal:", &it.total},    {"MemFree:", &it.free},  {"MemAvailable:", &it.available},
-        {"Buffers:", &it.buffered},  {"Cached:", &it.cached}, {"SwapTotal:", &it.swap_total},
-        {"SwapFree:", &it.swap_free}};
-    std::ifstream memory("/proc/meminfo");
-    for (std::string line; std::getline(memory, line);)
-        for (const auto& [key, bytes] : wanted)
-            if (line.starts_with(key)) *bytes = std::atoll(line.c_str() + key.size()) << 10;
-    std::int64_t mapped = 0, resident = 0;
-    std::ifstream("/proc/self/statm") >> mapped >> resident;
-    it.resident = resident * ::sysconf(_SC_PAGESIZE);
+    const platform::MachineMemory memory = platform::machine_memory();
+metrics::MachineStats it;
+it.total = memory.total;
+it.free = memory.free;
+it.available = memory.available;
+it.buffered = memory.buffered;
+it.cached = memory.cached;
+it.swap_total = memory.swap_total;
+it.swap_free = memory.swap_free;
+it.resident = platform::resident_bytes().value_or(0);
+
     if (const auto space = disk.space(folder)) it.disk_free = static_cast<std::int64_t>(space->free);
     // As in df, blocks reserved for root count as neither used nor free.
     std::error_code error;

@@ -2,6 +2,7 @@
 // How a librdkafka client reaches a cluster, and its positions there. Plain values; any thread.
 
 #include "kafka/client/socket_verifier.h"
+#include "platform/peers.h"
 
 #include <cstdint>
 #include <functional>
@@ -19,7 +20,7 @@ struct Connection {
     bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
     /// If false, brokers never take the client for the owner. Another principal may have chosen its topics.
     bool acts_as_owner = false;
-    bool is_admitted = false; ///< See net::mark_as_admitted().
+    bool is_admitted = false; ///< See platform::mark_as_admitted().
     std::string cluster_id{}; ///< Empty if the user has named only the bootstrap servers.
     /// If set, each connection is used only after its cluster ID was checked with these options.
     client::SocketVerifier::OptionsSource verification{};

@@ -3,32 +3,33 @@
 #include "base/clock.h"
 #include "platform/shutdown.h"
 #include "io/net/peer_user.h"
+#include "platform/descriptor.h"
+#include "platform/peers.h"
+#include "platform/sockets.h"
 
 #include <array>
-#include <poll.h>
-#include <unistd.h>
 
 namespace workload {
 namespace {
 
 int open_proxy_socket(int domain, int type, int protocol, void*) {
-    const int socket = ::socket(domain, type | SOCK_CLOEXEC, protocol);
-    if (socket < 0 || net::mark_as_proxy(socket)) return socket;
-    ::close(socket);
+    const int socket = platform::open_native_socket(domain, type, protocol);
+    if (socket < 0 || platform::mark_as_proxy(socket)) return socket;
+    platform::close_descriptor(socket);
     return -1;
 }
 
 int open_admitted_socket(int domain, int type, int protocol, void* opaque) {
     const int socket = open_proxy_socket(domain, type, protocol, opaque);
-    if (socket >= 0) net::mark_as_admitted(socket);
+    if (socket >= 0) platform::mark_as_admitted(socket);
     return socket;
 }
 
 /// Returns 0 or an errno. It blocks only the thread that librdkafka has for this broker.
 int await_own_server(int socket) {
     constexpr int timeout_ms = 500;
-    if (pollfd connected{socket, POLLOUT, 0}; ::poll(&connected, 1, timeout_ms) != 1) return ETIMEDOUT;
-    return net::reaches_own_server(socket) ? 0 : ECONNREFUSED;
+    if (platform::wait_writable(socket, timeout_ms) != 1) return ETIMEDOUT;
+    return platform::reaches_own_server(socket) ? 0 : ECONNREFUSED;
 }
 
 } // namespace
@@ -114,7 +115,7 @@ void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
     const auto connect = [](int socket, const sockaddr* address, int size, const char* broker,
                             void* opaque) -> int {
         State& state = *static_cast<State*>(opaque);
-        if (::connect(socket, address, static_cast<socklen_t>(size)) != 0 && errno != EINPROGRESS)
+        if (!platform::connect_native_socket(socket, address, size) && errno != EINPROGRESS)
             return errno;
         if (state.connection.requires_own_server)
             if (const int error = await_own_server(socket)) return error;
@@ -124,7 +125,7 @@ void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
 
     rd_kafka_conf_set_closesocket_cb(conf, [](int socket, void* opaque) {
         if (auto& verifier = static_cast<State*>(opaque)->verifier) verifier->forget(socket);
-        return ::close(socket);
+        return platform::close_descriptor(socket);
     });
 }
 

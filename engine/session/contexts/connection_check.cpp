@@ -11,9 +11,9 @@
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
 #include "session/contexts/tls_material.h"
+#include "platform/addresses.h"
 
 #include <algorithm>
-#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -355,8 +355,7 @@ std::string iam_host_warning(const api::Context& context) {
     const auto settings = client_settings(context);
     if (!settings || !std::holds_alternative<IamLogin>(settings->login)) return {};
     for (const net::Endpoint& server : settings->bootstrap) {
-        in_addr address{};
-        const bool is_loopback = ::inet_pton(AF_INET, server.host.c_str(), &address) == 1
+        const bool is_loopback = platform::parse_ipv4(server.host)
                                      ? server.host.starts_with("127.")
                                      : server.host == "localhost" || server.host == "::1";
         // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.

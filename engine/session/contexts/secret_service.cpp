@@ -5,9 +5,9 @@
 #include "platform/spawn.h"
 #include "base/text.h"
 #include "session/contexts/files.h"
+#include "platform/files.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace contexts {
 namespace {
@@ -49,7 +49,7 @@ bool is_keyring_available() {
     if (environment("RIPARIUM_SECRET_STORE") == "file") return false;
     const std::string runtime = environment("XDG_RUNTIME_DIR");
     const bool has_bus = !environment("DBUS_SESSION_BUS_ADDRESS").empty() ||
-                         (!runtime.empty() && ::access((runtime + "/bus").c_str(), F_OK) == 0);
+                         (!runtime.empty() && platform::can_access(runtime + "/bus", platform::Access::exists));
     if (!has_bus) return false;
     // A search for a missing item succeeds whenever the service answers, even if the keyring is locked.
     return run_secret_tool({"search", "application", "riparium", "id", "none"}, "", keyring_probe_timeout)

@@ -5,9 +5,9 @@
 #include "api/commands/session_commands.h"
 #include "api/rows/layout.h"
 #include "session/ipc/codec.h"
+#include "platform/sockets.h"
 
 #include <fmt/format.h>
-#include <sys/socket.h>
 
 namespace ipc {
 
@@ -47,7 +47,7 @@ void ServedCluster::attach() {
     const auto socket = connect_();
     if (!socket) return disconnect(socket.error().detail, api::ClusterState::stopped);
     const std::string line = fmt::format("{{\"command\":\"attach\",\"args\":{{\"rows\":{}}}}}\n", with_rows_);
-    (void)::send(*socket, line.data(), line.size(), MSG_NOSIGNAL); // The read side reports errors.
+    platform::send_text(*socket, line); // The read side reports errors.
     pipe_.emplace(loop_, *socket,
                   Pipe::Callbacks{[this](std::string_view message) { on_message(message); }, [] {},
                                   [this] {

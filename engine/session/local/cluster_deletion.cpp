@@ -19,10 +19,10 @@
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
 #include "session/local/topology/node_list.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -126,7 +126,7 @@ base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::
     if (error) return deletion_error(folder, error);
     for (const fs::path& path : own)
         if (fs::remove(path, error); error) return deletion_error(path, error);
-    (void)::rmdir(folder.c_str());
+    platform::remove_empty_folder(folder);
     return {};
 }
 
@@ -230,9 +230,9 @@ delete_cluster_files(const fs::path& document, const fs::path& data_dir, const A
     }
     if (document_error) return deletion_error(document, document_error);
     // rmdir(2) removes only empty folders. A new cluster's document is in a folder of the same name.
-    (void)::rmdir(folder.c_str());
+    platform::remove_empty_folder(folder);
     if (!document.empty() && document.parent_path().filename() == document.stem())
-        (void)::rmdir(document.parent_path().c_str());
+        platform::remove_empty_folder(document.parent_path());
     return kept;
 }
 

@@ -4,6 +4,7 @@
 #include "session/local/container/remote_access.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -26,7 +27,7 @@ base::Result<> DataDir::prepare() {
     if (temporary_ && path_.empty()) {
         std::error_code error;
         std::string name = (fs::temp_directory_path(error) / "riparium-XXXXXX").string();
-        if (error || ::mkdtemp(name.data()) == nullptr)
+        if (error || !platform::create_unique_folder(name))
             return base::Error(base::ErrorCategory::io,
                                "Cannot create a temporary folder. Specify a data folder for the cluster.");
         path_ = name;

@@ -7,11 +7,10 @@
 #include "session/local/faults/replaced_quotas.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
+#include "platform/resources.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <malloc.h>
-#include <sys/resource.h>
 
 namespace local {
 
@@ -25,17 +24,9 @@ namespace {
 void keep_freed_memory() {
     constexpr int mmap_threshold = 16 << 20;
     constexpr int trim_threshold = 64 << 20;
-    (void)::mallopt(M_MMAP_THRESHOLD, mmap_threshold);
-    (void)::mallopt(M_TRIM_THRESHOLD, trim_threshold);
+    platform::set_allocator_thresholds(mmap_threshold, trim_threshold);
 }
 
-/// Every active log holds a file descriptor, so the usual soft limit of 1024 is too low.
-void raise_file_limit() {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;
-    limit.rlim_cur = limit.rlim_max;
-    (void)::setrlimit(RLIMIT_NOFILE, &limit);
-}
 
 std::vector<ClusterService*> reversed(const std::vector<ClusterService*>& services) {
     return {services.rbegin(), services.rend()};
@@ -73,7 +64,7 @@ void Lifecycle::start(api::RequestId request_id, const api::StartCluster& comman
                                        "The cluster is still stopping. Start it again in a moment.");
     start_requests_.push_back(request_id);
     if (state == api::ClusterState::starting) return;
-    raise_file_limit();
+    platform::raise_file_limit();
     keep_freed_memory();
     planner_.reset(command.new_addresses);
     findings_reported_ = false;

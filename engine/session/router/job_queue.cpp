@@ -1,10 +1,11 @@
 #include "session/router/job_queue.h"
 
+#include "platform/thread.h"
+
 #include <algorithm>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
-#include <pthread.h>
 #include <set>
 #include <thread>
 
@@ -36,7 +37,7 @@ private:
     }
 
     void work(const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), queue_.thread_name_);
+        platform::set_thread_name(queue_.thread_name_);
         std::unique_lock lock(mutex_);
         while (has_task_.wait(lock, stop, [this] { return next() != waiting_.end(); }) &&
                !stop.stop_requested()) {

@@ -49,7 +49,7 @@ private slots:
     }
 
     void a_server_is_recognised_before_it_accepts_but_not_after_it_closes() {
-        QVERIFY(net::can_identify_peers());
+        QVERIFY(platform::can_identify_peers());
         LoopbackConnection connection;
         LoopbackConnection::tcp::socket queued(connection.context);
         queued.connect(connection.acceptor.local_endpoint());
@@ -62,3 +62,4 @@ private slots:
 
 RIPARIUM_TEST(PeerUserTest)
 #include "peer_user_test.moc"
+#include "platform/peers.h"

@@ -170,3 +170,4 @@ private slots:
 
 RIPARIUM_TEST(RealFilesTest)
 #include "real_files_test.moc"
+#include "platform/descriptor.h"

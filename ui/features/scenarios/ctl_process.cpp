@@ -1,13 +1,13 @@
 #include "ui/features/scenarios/ctl_process.h"
 
+#include "platform/process.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <csignal>
-#include <sys/prctl.h>
-#include <unistd.h>
 
 namespace ui {
 
@@ -25,9 +25,8 @@ QString ctlFailure(QProcess& process) {
 QProcess* startCtl(const QStringList& arguments, QObject* context, const CtlCallback& done) {
     // It has no parent, because ~QProcess would kill the command before that has healed its faults.
     auto* process = new QProcess;
-    process->setChildProcessModifier([parent = ::getpid()] {
-        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent) ::_exit(1);
+    process->setChildProcessModifier([parent = platform::process_id()] {
+        platform::terminate_with_parent(parent);
     });
     QObject::connect(context, &QObject::destroyed, process, &QProcess::terminate);
     QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);

@@ -6,6 +6,7 @@
 #include "kafka/iam/cluster_access.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
+#include "platform/spawn.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
 
@@ -13,7 +14,6 @@
 #include <fmt/format.h>
 #include <future>
 #include <thread>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -196,10 +196,11 @@ base::JsonObject ClusterAccount::environment() const {
         {"AWS_EC2_METADATA_DISABLED", "true"},
         {"MSK_CLUSTER_ARN", cluster_arn_},
         {"KAFKA_BOOTSTRAP_SERVERS_IAM", or_unset(base::text_at(ready_line(), "listeners.iam"))}};
-    for (char** entry = environ; *entry != nullptr; ++entry)
-        for (const std::string_view variable = *entry;
-             const std::string_view prefix : overridden_aws_prefixes)
-            if (variable.starts_with(prefix)) variables[variable.substr(0, variable.find('='))] = nullptr;
+    for (const auto& [name, value] : platform::current_environment()) {
+        const std::string assignment = name + '=' + value;
+        for (const std::string_view prefix : overridden_aws_prefixes)
+            if (assignment.starts_with(prefix)) variables[name] = nullptr;
+    }
     return variables;
 }
 

@@ -8,27 +8,26 @@
 #include "base/json/members.h"
 #include "base/log.h"
 #include "session/local/container/remote_access.h"
+#include "platform/process.h"
+#include "platform/signals.h"
 
 #include <fmt/format.h>
 #include <iostream>
-#include <sys/wait.h>
 
 namespace ctl {
 
 namespace {
 
 /// Returns the exit code once the command has ended or, without one (`command` < 0), a signal has arrived.
-int stay_attached(local::Attachment& attachment, const sigset_t& signals, pid_t command) {
-    constexpr timespec refresh_interval{1, 0};
+int stay_attached(local::Attachment& attachment, const platform::Signals& signals, int command) {
+    constexpr std::chrono::seconds refresh_interval(1);
     for (bool was_connected = true;;) {
-        siginfo_t info{};
-        const int signal = ::sigtimedwait(&signals, &info, &refresh_interval);
-        if (int status = 0; command > 0 && ::waitpid(command, &status, WNOHANG) == command)
-            return exit_code_of_status(status);
-        if (signal > 0 && signal != SIGCHLD) {
-            if (command < 0) return 0;
-            if (info.si_code != SI_KERNEL)
-                ::kill(command, signal); // The terminal signals the command directly.
+        const auto signal = platform::wait_for_signal(signals, refresh_interval);
+if (const auto ended = command > 0 ? platform::poll_child(command) : std::nullopt) return ended->code;
+if (signal && signal->number != platform::sigchld) {
+if (command < 0) return 0;
+// The terminal signals the command directly.
+if (!signal->is_from_terminal) platform::send_signal(command, signal->number);
             continue;
         }
         const auto refreshed = attachment.refresh();
@@ -50,10 +49,8 @@ int attach(const Invocation& call) {
     if (token->empty())
         return usage_error("attach requires the container's token in RIPARIUM_TOKEN or RIPARIUM_TOKEN_FILE.");
     // Block the signals before any thread starts, so that only this thread receives them.
-    sigset_t signals, before;
-    sigemptyset(&signals);
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGCHLD}) sigaddset(&signals, signal);
-    pthread_sigmask(SIG_BLOCK, &signals, &before);
+    const platform::Signals signals{SIGINT, SIGTERM, platform::sighup, platform::sigchld};
+const platform::Signals before = platform::block_signals(signals);
     base::log::start(base::log::Level::warn);
     local::Attachment attachment(*server, *token, RIPARIUM_VERSION);
     if (const auto attached = attachment.refresh(); !attached) return report_failure(attached.error().detail);
@@ -65,8 +62,8 @@ int attach(const Invocation& call) {
         std::cerr << "Other commands can now use this cluster. Press Ctrl+C to detach.\n";
         return stay_attached(attachment, signals, -1);
     }
-    for (const char* variable : {context_variable, bootstrap_variable}) ::unsetenv(variable);
-    ::setenv(data_dir_variable, attachment.folder().c_str(), 1);
+    for (const char* variable : {context_variable, bootstrap_variable}) platform::unset_variable(variable);
+    platform::set_variable(data_dir_variable, attachment.folder().c_str());
     const SpawnResult begun = spawn_command(command, before);
     return begun.pid < 0 ? begun.code : stay_attached(attachment, signals, begun.pid);
 }

@@ -7,20 +7,23 @@
 #include "base/log.h"
 #include "base/rng.h"
 #include "base/text.h"
-#include "io/net/interfaces.h"
+#include "platform/interfaces.h"
 #include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_list.h"
+#include "platform/files.h"
+#include "platform/process.h"
+#include "platform/signals.h"
+#include "platform/spawn.h"
 
 #include <fmt/format.h>
 #include <fstream>
 #include <future>
 #include <iostream>
 #include <thread>
-#include <unistd.h>
 
 namespace ctl {
 
@@ -44,12 +47,10 @@ base::Result<local::ContainerConfig> read_environment(bool has_layout) {
     constexpr const char* mounted_properties = "/mnt/shared/config/server.properties";
     constexpr std::string_view jaas_option = "-Djava.security.auth.login.config=";
     local::ContainerInputs inputs{
-        .host_name = net::host_name(), .address = net::local_network_address(), .has_layout = has_layout};
-    for (char** entry = environ; *entry; ++entry)
-        if (const std::string_view text = *entry; text.find('=') != text.npos)
-            inputs.variables.emplace(text.substr(0, text.find('=')), text.substr(text.find('=') + 1));
+        .host_name = platform::host_name(), .address = platform::local_network_address(), .has_layout = has_layout};
+    for (const auto& [name, value] : platform::current_environment()) inputs.variables.emplace(name, value);
     base::Result<> read;
-    if (::access(mounted_properties, F_OK) == 0 || errno != ENOENT)
+    if (platform::can_access(mounted_properties, platform::Access::exists) || errno != ENOENT)
         read = read_mounted_file(mounted_properties, inputs.properties);
     const std::string& options = inputs.variables["KAFKA_OPTS"];
     if (const std::size_t at = options.find(jaas_option); read && at != options.npos) {
@@ -62,15 +63,13 @@ base::Result<local::ContainerConfig> read_environment(bool has_layout) {
 
 /// Returns false if DNS does not answer in time, because that must not delay the start.
 bool resolves_to_this_container(const std::string& host) {
-    std::packaged_task<bool()> lookup([host] { return !net::own_addresses_of(host).empty(); });
+    std::packaged_task<bool()> lookup([host] { return !platform::own_addresses_of(host).empty(); });
     std::future<bool> result = lookup.get_future();
 
     // The thread may outlive this call, and must not receive the signals that stop the cluster.
-    sigset_t all, before;
-    sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &before);
+    const platform::Signals before = platform::block_all_signals();
     std::thread(std::move(lookup)).detach();
-    pthread_sigmask(SIG_SETMASK, &before, nullptr);
+    platform::set_signal_mask(before);
 
     return result.wait_for(std::chrono::seconds(1)) == std::future_status::ready && result.get();
 }
@@ -138,9 +137,9 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
         return container_error(
             "--listeners needs --preset or a cluster file, and replaces KAFKA_LISTENERS, "
             "KAFKA_ADVERTISED_LISTENERS and KAFKA_SSL_CLIENT_AUTH. Use either it or the variables.");
-    ::unsetenv("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
+    platform::unset_variable("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
     for (local::PublishedListener& listener : config_.listeners) {
-        listener.addresses = net::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
+        listener.addresses = platform::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
         if (listener.addresses.empty())
             return container_error(fmt::format("KAFKA_LISTENERS: {} is not an IPv4 address or a name of this "
                                                "container. Listen on {}://0.0.0.0:{}.",
@@ -175,7 +174,7 @@ base::Result<> ContainerMode::prepare_volume() {
             "and bring the topics over with 'ripariumctl copy'.",
             volume.string()));
     create_directories(data_dir_, error);
-    if (!error && ::access(data_dir_.c_str(), R_OK | W_OK | X_OK) != 0)
+    if (!error && !platform::can_access(data_dir_, platform::Access::all))
         error.assign(errno, std::generic_category());
     if (error == std::errc::read_only_file_system)
         return container_error(
@@ -184,7 +183,7 @@ base::Result<> ContainerMode::prepare_volume() {
         return container_error(fmt::format(
             "The user {0} cannot write to {1}: {2}. Run 'chown -R {0}' on the volume, or start the "
             "container as its owner with --user.",
-            ::geteuid(), data_dir_.string(), error.message()));
+            platform::user_id(), data_dir_.string(), error.message()));
     if (auto safe = local::check_safe_to_write(data_dir_); !safe) return safe;
     remove(data_dir_ / ready_marker, error);
     // `attach` listens on the same addresses, so avoid the low ranges that the host's own clusters take.

@@ -6,6 +6,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "features/sql/api/sql_settings.h"
+#include "platform/signals.h"
 
 #include <csignal>
 #include <iostream>
@@ -16,10 +17,7 @@ namespace {
 /// Lets a query be closed on the server before the process ends. With `once`, a second signal ends it at
 /// once.
 void interrupt_sql_on(int signal, bool once) {
-    struct sigaction action{};
-    action.sa_handler = [](int number) { sql_interrupt = number; };
-    action.sa_flags = once ? static_cast<int>(SA_RESETHAND) : 0;
-    ::sigaction(signal, &action, nullptr);
+    platform::handle_signal(signal, [](int number) { sql_interrupt = number; }, {.once = once});
 }
 
 int run_sql(const Invocation& call) {
@@ -36,7 +34,7 @@ int run_sql(const Invocation& call) {
         return run_sql_shell(session, runner);
     }
     for (const int signal : {SIGINT, SIGTERM}) interrupt_sql_on(signal, true);
-    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(platform::sigpipe, SIG_IGN);
     if (!has_script) return runner.run_file("-");
     int code = 0;
     for (const auto& [option, value] : call.options) {

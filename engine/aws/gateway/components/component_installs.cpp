@@ -4,6 +4,7 @@
 #include "aws/gateway/components/description.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "platform/thread.h"
 
 #include <fmt/format.h>
 
@@ -17,7 +18,7 @@ void ComponentInstalls::start(const components::Component& component) {
     };
     publish({true, {"Starting", 0}, {}});
     threads_[component.name] = std::jthread([this, &component, publish](const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "installer");
+        platform::set_thread_name("installer");
         const auto installed = components::install(
             component, cache, [&](const components::InstallProgress& step) { publish({true, step, {}}); },
             stop);

@@ -7,11 +7,11 @@
 #include "services/components/aws_emulator.h"
 #include "services/components/installer.h"
 #include "session/local/topology/address_registry.h"
+#include "platform/thread.h"
 
 #include <fmt/format.h>
 #include <future>
 #include <mutex>
-#include <pthread.h>
 #include <thread>
 
 namespace gateway {
@@ -260,7 +260,7 @@ void Upstream::locate(AddressCallback then) {
 void Upstream::run_in_background(std::function<Continuation(const std::stop_token&)> work) {
     const std::uint64_t id = ++state_->last_job;
     state_->jobs[id] = std::jthread([this, id, work = std::move(work)](const std::stop_token& stop) mutable {
-        pthread_setname_np(pthread_self(), "upstream");
+        platform::set_thread_name("upstream");
         Continuation then = work(stop);
         // `work` goes along, so that its captures are destroyed on the gateway's thread.
         gateway_.loop().post([this, id, then = std::move(then), work = std::move(work)] {

@@ -6,10 +6,10 @@
 #include "services/components/installer.h"
 #include "services/components/jars/files.h"
 #include "services/components/jars/maven.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace kafka_connect {
 namespace {
@@ -146,7 +146,7 @@ base::Result<> PluginStore::install(const PluginSource& source,
     if (plugin && packages_.is_built(worker_) && packages_.is_built(plugin->package())) return {};
     if (std::error_code ignored;
         source.kind == PluginSource::Kind::file &&
-        (!fs::is_regular_file(source.location, ignored) || ::access(source.location.c_str(), R_OK) != 0))
+        (!fs::is_regular_file(source.location, ignored) || !platform::can_access(source.location, platform::Access::read)))
         return install_error(fmt::format(
             "{} is not a readable file. Use a JAR, or a ZIP or tar.gz file of jars.", source.location));
     const auto java = components::find_java(stop);

@@ -9,6 +9,7 @@
 #include "features/pipelines/firehose/transformation.h"
 #include "io/net/tls/secure_random.h"
 #include "platform/posix_disk.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <atomic>
@@ -92,7 +93,7 @@ private:
     };
 
     void run(const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "firehose");
+        platform::set_thread_name("firehose");
         stop_ = stop;
         while (!stop.stop_requested()) {
             try {

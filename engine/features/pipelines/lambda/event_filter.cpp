@@ -3,9 +3,9 @@
 #include "base/base64.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "platform/addresses.h"
 
 #include <algorithm>
-#include <arpa/inet.h>
 #include <charconv>
 #include <fmt/format.h>
 
@@ -45,15 +45,15 @@ bool matches_wildcard(std::string_view pattern, std::string_view text) {
 
 RuleMatch match_cidr(const std::string& block, const std::string& address) {
     const std::size_t slash = block.find('/');
-    const int family = block.find(':') == block.npos ? AF_INET : AF_INET6;
     const char* const end = block.data() + block.size();
-    unsigned char network[16] = {}, host[16] = {};
+    const auto network = platform::parse_ip(block.substr(0, slash));
     unsigned bits = 0;
     if (slash == block.npos || std::from_chars(&block[slash] + 1, end, bits).ptr != end ||
-        bits > (family == AF_INET ? 32U : 128U) ||
-        ::inet_pton(family, block.substr(0, slash).c_str(), network) != 1)
-        return std::nullopt;
-    if (::inet_pton(family, address.c_str(), host) != 1) return false;
+        network.empty() || bits > network.size() * 8)
+return std::nullopt;
+
+const auto host = platform::parse_ip(address);
+if (host.size() != network.size()) return false;
     for (unsigned bit = 0; bit < bits; ++bit)
         if ((network[bit / 8] ^ host[bit / 8]) & (0x80 >> (bit % 8))) return false;
     return true;

@@ -5,12 +5,12 @@
 #include "features/pipelines/lambda/mapping_problems.h"
 #include "features/pipelines/topic_lookup.h"
 #include "kafka/iam/times.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <condition_variable>
 #include <fmt/format.h>
 #include <future>
-#include <pthread.h>
 
 namespace pipelines {
 namespace {
@@ -330,7 +330,7 @@ Poller::Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup,
     : config_(std::move(config)),
       thread_([this, aws = std::move(aws), lookup = std::move(lookup), monitor = std::move(monitor),
                on_stopped = std::move(on_stopped)](const std::stop_token& stop) {
-          pthread_setname_np(pthread_self(), "lambda-poller");
+          platform::set_thread_name("lambda-poller");
           const auto ended = run_poller(config_, aws, lookup, *monitor, stop);
           if (!ended)
               monitor->set_problem(base::SystemClock().wall_ms(),

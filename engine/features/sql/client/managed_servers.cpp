@@ -1,6 +1,7 @@
 #include "features/sql/client/managed_servers.h"
 
 #include "services/components/installer.h"
+#include "platform/thread.h"
 
 namespace sql {
 namespace {
@@ -74,7 +75,7 @@ void ManagedServers::install(api::RequestId request_id) {
     if (install_requests_.size() > 1) return;
     progress_ = {"Installing", 0};
     installer_ = std::jthread([this](const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "installer");
+        platform::set_thread_name("installer");
         const auto report = [this](const components::InstallProgress& progress) {
             loop_.post([this, progress] {
                 progress_ = progress;

@@ -4,12 +4,12 @@
 #include "io/net/channel.h"
 #include "platform/blackhole.h"
 #include "io/net/network_rules.h"
+#include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
-#include <poll.h>
 
 namespace net {
 
@@ -57,8 +57,7 @@ bool Channel::suspended() const {
 std::optional<StalledPeer> Channel::stalled_peer() {
     const bool is_muted = unmute_timer_ && unmute_timer_->armed();
     if (!open_ || (!suspended() && !is_muted)) return std::nullopt;
-    pollfd socket{.fd = socket_->native_handle(), .events = POLLRDHUP};
-    const bool closed = ended_while_paused_ || eof_ || ::poll(&socket, 1, 0) > 0;
+    const bool closed = ended_while_paused_ || eof_ || platform::has_peer_closed(socket_->native_handle());
     if (!suspended()) return StalledPeer{false, closed}; // A throttled request is not overdue.
     boost::system::error_code ignored;
     const std::size_t unread = received_while_paused_ + socket_->available(ignored);

@@ -1,6 +1,7 @@
 #include "io/net/faults/links.h"
 
 #include "io/net/socket_endpoint.h"
+#include "platform/addresses.h"
 
 #include <algorithm>
 #include <cmath>
@@ -70,8 +71,8 @@ std::optional<Az> Links::origin_of(const Endpoint& source, const Endpoint& desti
     const auto found = sources_.find(source);
     if (found == sources_.end()) return std::nullopt;
     const int socket = found->second.socket;
-    if (socket_endpoint(socket, ::getsockname) != source ||
-        socket_endpoint(socket, ::getpeername) != destination)
+    if (socket_endpoint(socket, platform::SocketEnd::local) != source ||
+        socket_endpoint(socket, platform::SocketEnd::remote) != destination)
         return std::nullopt;
     return found->second.az;
 }

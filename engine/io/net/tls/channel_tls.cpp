@@ -2,16 +2,17 @@
 // than frames are dispatched. Responses are encrypted just before sending, with many TLS records per write.
 #include "io/net/channel.h"
 
+#include "platform/descriptor.h"
+#include "platform/sockets.h"
+
 #include <boost/asio/error.hpp>
 #include <cerrno>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace net {
 namespace {
 
 constexpr std::size_t max_encrypted_bytes = 256 << 10; // Limit on buffered ciphertext.
-constexpr std::size_t max_tls_iovecs = 16;
+constexpr std::size_t max_tls_parts = 16;
 constexpr int max_reads_per_turn = 4; // Keeps the loop fair to other connections.
 
 struct TlsScratchBuffers {
@@ -40,7 +41,7 @@ void Channel::receive_encrypted(const boost::system::error_code& error) {
     if (error) return on_read(error, 0);
     const Slab& to = tls_scratch_buffers().incoming;
     for (int i = 0; i < max_reads_per_turn; ++i) {
-        const ssize_t n = ::recv(socket_->native_handle(), to.data, to.size, MSG_DONTWAIT);
+        const std::ptrdiff_t n = platform::receive_available(socket_->native_handle(), to.data, to.size);
         if (n < 0 && errno == EINTR) continue;
         if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) break;
         if (n < 0) return on_read({errno, boost::system::system_category()}, 0);
@@ -110,7 +111,7 @@ void Channel::refuse_tls() {
     // Drain the input. Otherwise closing would send a TCP RST, and the peer would not see the TLS alert.
     const Slab& to = tls_scratch_buffers().incoming;
     for (int i = 0; i < max_reads_per_turn; ++i)
-        if (::recv(socket_->native_handle(), to.data, to.size, MSG_DONTWAIT) <= 0) break;
+        if (platform::receive_available(socket_->native_handle(), to.data, to.size) <= 0) break;
     close(why);
 }
 
@@ -119,7 +120,7 @@ void Channel::refuse_tls() {
 /// Encrypts queued output until there is enough for one write.
 void Channel::encrypt_output() {
     while (out_bytes_ != 0 && tls_->unsent() < max_encrypted_bytes) {
-        const ssize_t taken = encrypt_next_segment();
+        const std::ptrdiff_t taken = encrypt_next_segment();
         if (taken <= 0) return;
         drop_output(static_cast<std::size_t>(taken));
     }
@@ -127,19 +128,19 @@ void Channel::encrypt_output() {
 
 /// Encrypts one large segment, several small ones as one TLS record, or part of a file. Returns the plaintext
 /// bytes consumed, or 0 if the file has been truncated.
-ssize_t Channel::encrypt_next_segment() {
+std::ptrdiff_t Channel::encrypt_next_segment() {
     const Segment& first = out_[out_head_];
     const Slab& stage = tls_scratch_buffers().outgoing;
     if (first.in_file()) {
-        const ssize_t n = ::pread(first.owner.file().descriptor, stage.data, std::min(stage.size, first.size),
-                                  static_cast<off_t>(first.position));
+        const std::ptrdiff_t n = platform::read_some_at(first.owner.file().descriptor, stage.data, std::min(stage.size, first.size),
+                                  first.position);
         if (n > 0) tls_->write({stage.data, static_cast<std::size_t>(n)});
         return n;
     }
     if (first.size >= max_tls_record_bytes || out_head_ + 1 == out_.size()) {
         const std::size_t whole = std::min(first.size, max_encrypted_bytes);
         tls_->write({first.data, whole});
-        return static_cast<ssize_t>(whole);
+        return static_cast<std::ptrdiff_t>(whole);
     }
     std::size_t staged = 0;
     for (std::size_t i = out_head_; i < out_.size() && !out_[i].in_file() && staged < max_tls_record_bytes;
@@ -149,22 +150,19 @@ ssize_t Channel::encrypt_next_segment() {
         staged += n;
     }
     tls_->write({stage.data, staged});
-    return static_cast<ssize_t>(staged);
+    return static_cast<std::ptrdiff_t>(staged);
 }
 
-ssize_t Channel::send_encrypted(std::size_t& attempted) {
+std::ptrdiff_t Channel::send_encrypted(std::size_t& attempted) {
     encrypt_output();
-    iovec parts[max_tls_iovecs];
+    platform::SendPart parts[max_tls_parts];
     const std::size_t count = tls_->gather(parts);
     if (count == 0) {
         errno = EIO;
         return -1;
     }
-    for (std::size_t i = 0; i < count; ++i) attempted += parts[i].iov_len;
-    msghdr message{};
-    message.msg_iov = parts;
-    message.msg_iovlen = count;
-    return ::sendmsg(socket_->native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+    for (std::size_t i = 0; i < count; ++i) attempted += parts[i].size;
+    return platform::send_parts(socket_->native_handle(), {parts, count});
 }
 
 } // namespace net

@@ -1,9 +1,10 @@
 #include "io/net/tls/handshakes.h"
 
+#include "platform/thread.h"
+
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
-#include <pthread.h>
 #include <thread>
 
 namespace net {
@@ -28,7 +29,7 @@ HandshakeStep::HandshakeStep(HandshakePool& pool, Loop& loop, std::shared_ptr<Tl
     boost::asio::post(pool,
                       [back = callback_target_, wanted = std::weak_ptr(session), done = std::move(done)] {
                           if (thread_local bool begun = false; !std::exchange(begun, true))
-                              pthread_setname_np(pthread_self(), "handshakes");
+                              platform::set_thread_name("handshakes");
                           if (const auto open = wanted.lock()) open->do_handshake();
                           const std::lock_guard lock(back->mutex);
                           if (back->loop)

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "io/crypto/certificates.h"
 #include "io/crypto/distinguished_name.h"
+#include "platform/sockets.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -322,7 +323,7 @@ void TlsSession::append(base::Bytes bytes) {
     }
 }
 
-std::size_t TlsSession::gather(std::span<iovec> parts) const {
+std::size_t TlsSession::gather(std::span<platform::SendPart> parts) const {
     const std::size_t count = std::min(parts.size(), out_.size());
     for (std::size_t i = 0; i < count; ++i)
         parts[i] = {out_[i].slab.data + out_[i].begin, out_[i].end - out_[i].begin};

@@ -6,11 +6,11 @@
 
 #include "io/net/slab.h"
 #include "io/net/tls/tls.h"
+#include "platform/sockets.h"
 
 #include <deque>
 #include <span>
 #include <string>
-#include <sys/uio.h>
 
 struct ssl_st; // OpenSSL's SSL
 
@@ -52,7 +52,7 @@ public:
 
     std::size_t unsent() const { return unsent_; }
     /// Points `parts` at the unsent ciphertext and returns the number of entries used.
-    std::size_t gather(std::span<iovec> parts) const;
+    std::size_t gather(std::span<platform::SendPart> parts) const;
     void sent(std::size_t bytes);
     /// Removes and returns all unsent ciphertext.
     base::Buffers take_unsent();

@@ -2,10 +2,12 @@
 
 #include "io/crypto/digest.h"
 #include "io/net/acceptors.h"
-#include "io/net/descriptor.h"
 #include "io/net/loop.h"
 #include "io/net/peer_user.h"
 #include "io/net/socket_endpoint.h"
+#include "platform/addresses.h"
+#include "platform/descriptor.h"
+#include "platform/peers.h"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/connect.hpp>
@@ -107,7 +109,7 @@ LinkPtr make_link(TunnelState& state, tcp::socket socket) {
 }
 
 awaitable<void> authenticate(Link& link, asio::ssl::stream_base::handshake_type role) {
-    close_on_exec(link.tls.next_layer().native_handle());
+    platform::close_on_exec(link.tls.next_layer().native_handle());
     link.tls.next_layer().set_option(tcp::no_delay(true));
     link.tls.next_layer().set_option(asio::socket_base::keep_alive(true));
     co_await link.tls.async_handshake(role, use_awaitable);
@@ -152,7 +154,7 @@ awaitable<void> copy_bytes(LinkPtr link, From& from, To& to) {
 void start_relaying(const LinkPtr& link) {
     error_code not_tcp;
     link->local.set_option(tcp::no_delay(true), not_tcp);
-    close_on_exec(link->local.native_handle());
+    platform::close_on_exec(link->local.native_handle());
     link->deadline.cancel();
     asio::co_spawn(link->tls.get_executor(), copy_bytes(link, link->tls, link->local), asio::detached);
     asio::co_spawn(link->tls.get_executor(), copy_bytes(link, link->local, link->tls), asio::detached);
@@ -177,7 +179,7 @@ awaitable<void> serve(TunnelState& state, tcp::socket socket, TunnelServer::Rout
         const LocalSocket::endpoint_type target =
             tcp::endpoint(asio::ip::make_address(route.target->host), route.target->port);
         co_await link->local.async_connect(target, use_awaitable);
-        if (!reaches_own_server(link->local.native_handle())) co_return;
+        if (!platform::reaches_own_server(link->local.native_handle())) co_return;
     }
     co_await write_message(*link, route.response);
     if (link->local.is_open()) start_relaying(link);
@@ -205,7 +207,7 @@ awaitable<void> accept_forever(Acceptor acceptor, Handler handle) {
     for (asio::steady_timer pause(acceptor.get_executor());;) {
         auto socket = co_await acceptor.async_accept(without_throwing);
         if (!error) {
-            close_on_exec(socket.native_handle());
+            platform::close_on_exec(socket.native_handle());
             handle(std::move(socket));
             continue;
         }
@@ -276,7 +278,7 @@ base::Result<std::string> TunnelClient::request(const std::string& text) {
 
 base::Result<> TunnelClient::forward(const Endpoint& at, const std::string& text) {
     return tunnel::listen(*state_, at, [&state = *state_, at, text](tunnel::tcp::socket socket) {
-        const auto remote = socket_endpoint(socket.native_handle(), ::getpeername);
+        const auto remote = socket_endpoint(socket.native_handle(), platform::SocketEnd::remote);
         if (remote && identify_peer(at, *remote) == PeerKind::owner)
             boost::asio::co_spawn(state.loop.context(), tunnel::call(state, text, std::move(socket)),
                                   boost::asio::detached);
@@ -286,7 +288,7 @@ base::Result<> TunnelClient::forward(const Endpoint& at, const std::string& text
 base::Result<> TunnelClient::forward(const std::filesystem::path& at, const std::string& text) try {
     using Unix = boost::asio::local::stream_protocol;
     Unix::acceptor acceptor(state_->loop.context(), Unix::endpoint(at.string()));
-    close_on_exec(acceptor.native_handle());
+    platform::close_on_exec(acceptor.native_handle());
     const auto handle = [&state = *state_, text](Unix::socket socket) {
         boost::asio::co_spawn(state.loop.context(), tunnel::call(state, text, std::move(socket)),
                               boost::asio::detached);

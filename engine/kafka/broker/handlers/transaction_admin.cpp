@@ -9,6 +9,7 @@
 #include "kafka/broker/handlers/transactions.h"
 #include "kafka/groups/topic_pattern.h"
 #include "kafka/node/codes.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <chrono>
@@ -55,19 +56,13 @@ void describe(BrokerContext& broker, const node::Request& request, const std::st
     }
 }
 
-/// Unlike wall time, this does not grow while a busy machine runs other threads.
-std::chrono::nanoseconds thread_cpu_time() {
-    timespec time{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
 
 /// Runs on the worker thread, because an id can be 32 KB long and a regex can have thousands of instructions.
 void keep_matching(wire::ListTransactionsResponse& response, const groups::TopicPattern& pattern) {
     // Reading the clock costs more than an ordinary match, and one match cannot be interrupted. A step is
     // one instruction on one byte.
     constexpr std::size_t steps_between_checks = 100'000, max_steps_per_match = 2'000'000;
-    const auto deadline = thread_cpu_time() + std::chrono::milliseconds(100);
+    const auto deadline = platform::thread_cpu_time() + std::chrono::milliseconds(100);
     std::size_t unchecked_steps = 0;
     bool timed_out = false;
     std::erase_if(response.transaction_states, [&](const auto& row) {
@@ -75,7 +70,7 @@ void keep_matching(wire::ListTransactionsResponse& response, const groups::Topic
         unchecked_steps += steps;
         if (!timed_out && unchecked_steps > steps_between_checks) {
             unchecked_steps = 0;
-            timed_out = steps > max_steps_per_match || thread_cpu_time() > deadline;
+            timed_out = steps > max_steps_per_match || platform::thread_cpu_time() > deadline;
         }
         return timed_out || !pattern.matches(row.transactional_id);
     });

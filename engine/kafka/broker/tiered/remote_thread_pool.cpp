@@ -5,7 +5,6 @@
 #include "kafka/node/disk_pool.h"
 
 #include <algorithm>
-#include <pthread.h>
 #include <utility>
 
 namespace broker {
@@ -86,12 +85,11 @@ void RemoteThreadPool::finish(std::uint64_t id) {
 }
 
 void RemoteThreadPool::serve() {
-    pthread_setname_np(pthread_self(), name_.c_str());
+    platform::set_thread_name(name_.c_str());
     if (niceness_ > 0) {
         platform::set_niceness(niceness_);
         // A batch thread does not preempt a loop when it wakes up.
-        const sched_param unused{};
-        pthread_setschedparam(pthread_self(), SCHED_BATCH, &unused);
+        platform::use_batch_scheduling();
     }
     for (;;) {
         std::unique_lock lock(mutex_);

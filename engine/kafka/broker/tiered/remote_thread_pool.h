@@ -4,6 +4,7 @@
 
 #include "kafka/broker/replication/replication_throttle.h"
 #include "kafka/node/node.h"
+#include "platform/thread.h"
 
 #include <condition_variable>
 #include <deque>

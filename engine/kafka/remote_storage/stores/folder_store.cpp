@@ -3,13 +3,14 @@
 #include "kafka/remote_storage/stores/store_helpers.h"
 #include "platform/posix_disk.h"
 #include "platform/posix_io.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/process.h"
 
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 namespace remote_storage {
 
@@ -26,7 +27,7 @@ constexpr std::string_view upload_file_prefix = "~upload-";
 constexpr std::size_t write_back_bytes = 512 << 10;
 
 Result<Descriptor> open_store_root(const fs::path& root) {
-    Descriptor folder(::open(root.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    Descriptor folder = platform::open_folder(root);
     if (folder.get() >= 0) return folder;
     if (errno != ENOENT) return io_error("open the remote store", root, errno);
     return base::Error(ErrorCode::kafka_storage_error,
@@ -50,7 +51,7 @@ base::Error object_open_error(const fs::path& path, int code) {
 
 /// Some file systems cannot sync a folder, and return EINVAL.
 bool sync_open_folder(const Descriptor& folder) {
-    return ::fsync(folder.get()) == 0 || errno == EINVAL;
+    return platform::sync_file(folder) || errno == EINVAL;
 }
 
 enum class MissingFolder { fail, create };
@@ -58,17 +59,16 @@ enum class MissingFolder { fail, create };
 /// Opens the folder that contains `key`, without following symbolic links. Errors name `path`.
 Result<Descriptor> open_folder_of(int root, const fs::path& key, const fs::path& path,
                                   MissingFolder missing) {
-    Descriptor folder(::fcntl(root, F_DUPFD_CLOEXEC, 0));
+    Descriptor folder = platform::duplicate_descriptor(root);
     if (folder.get() < 0) return io_error("open", path, errno);
     for (const fs::path& part : key.parent_path()) {
         if (missing == MissingFolder::create) {
-            const bool created = ::mkdirat(folder.get(), part.c_str(), 0700) == 0;
+            const bool created = platform::create_folder_in(folder.get(), part);
             if (created ? !sync_open_folder(folder) : errno != EEXIST) return io_error("create", path, errno);
         }
-        const int next =
-            ::openat(folder.get(), part.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-        if (next < 0) return object_open_error(path, errno);
-        folder = Descriptor(next);
+        Descriptor next = platform::open_folder_in(folder.get(), part);
+if (!next) return object_open_error(path, errno);
+folder = std::move(next);
     }
     return folder;
 }
@@ -83,11 +83,7 @@ Result<> write_in_chunks(platform::File& file, const ObjectSource& source, const
         if (auto filled = source.read(buffer, at); !filled) return filled;
         const base::Bytes chunk(buffer);
         if (auto written = file.pwritev({&chunk, 1}, at); !written) return written;
-        const auto position = static_cast<off_t>(at);
-        (void)::sync_file_range(file.descriptor(), position, 0, SYNC_FILE_RANGE_WRITE);
-        // The kernel reports a write-back error only once, so fdatasync would not repeat this one.
-        if (at > 0 && ::sync_file_range(file.descriptor(), 0, position, SYNC_FILE_RANGE_WAIT_BEFORE) != 0 &&
-            errno != ENOSYS && errno != EINVAL && errno != EOPNOTSUPP)
+        if (!platform::write_back(file.descriptor(), at))
             return io_error("write", path, errno);
     }
     return file.fdatasync();
@@ -99,13 +95,13 @@ Result<> FolderStore::put(const std::string& key, const ObjectSource& source, st
     const auto root = begin_folder_call(root_, key, stop);
     if (!root) return root.error();
     static std::atomic<std::uint64_t> uploads{0};
-    const std::string upload = fmt::format("{}{}-{}", upload_file_prefix, ::getpid(), ++uploads);
+    const std::string upload = fmt::format("{}{}-{}", upload_file_prefix, platform::process_id(), ++uploads);
     const fs::path path = root_ / key;
-    Descriptor file(::openat(root->get(), upload.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+    Descriptor file = platform::create_file_in(root->get(), upload);
     if (file.get() < 0) return io_error("create", path, errno);
     auto done = write_in_chunks(*platform::adopt_file(std::move(file), path), source, path, stop);
     if (done) done = publish(root->get(), upload, key);
-    if (!done) ::unlinkat(root->get(), upload.c_str(), 0);
+    if (!done) platform::remove_file_in(root->get(), upload);
     return done;
 }
 
@@ -114,7 +110,7 @@ Result<> FolderStore::publish(int root, const std::string& upload, const std::st
     std::unique_lock lock(folders_mutex_);
     const auto folder = open_folder_of(root, key, path, MissingFolder::create);
     if (!folder) return base::Error(ErrorCode::kafka_storage_error, folder.error().detail);
-    if (::renameat(root, upload.c_str(), folder->get(), path.filename().c_str()) != 0)
+    if (!platform::rename_in(root, upload, folder->get(), path.filename()))
         return io_error("create", path, errno);
     lock.unlock();
     if (!sync_open_folder(*folder)) return io_error("sync", path, errno);
@@ -128,9 +124,7 @@ Result<std::size_t> FolderStore::read(const std::string& key, std::span<base::By
     const fs::path path = root_ / key;
     const auto folder = open_folder_of(root->get(), key, path, MissingFolder::fail);
     if (!folder) return folder.error();
-    // Without O_NONBLOCK, opening a FIFO would wait forever.
-    Descriptor file(
-        ::openat(folder->get(), path.filename().c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
+    Descriptor file = platform::open_file_in(folder->get(), path.filename());
     if (file.get() < 0) return object_open_error(path, errno);
     return platform::adopt_file(std::move(file), path)->pread(into, at);
 }
@@ -169,11 +163,11 @@ Result<> FolderStore::remove(const std::string& key, std::stop_token stop) {
     if (!folder) return folder.error().code == ErrorCode::resource_not_found ? Result<>() : folder.error();
     // The removal is not synced: an object that returns after a power loss is an orphan, and is removed
     // again.
-    if (::unlinkat(folder->get(), path.filename().c_str(), 0) != 0 && errno != ENOENT)
+    if (!platform::remove_file_in(folder->get(), path.filename()) && errno != ENOENT)
         return io_error("remove", path, errno);
     const std::lock_guard lock(folders_mutex_);
     fs::path parent = fs::path(key).parent_path();
-    while (!parent.empty() && ::unlinkat(root->get(), parent.c_str(), AT_REMOVEDIR) == 0)
+    while (!parent.empty() && platform::remove_empty_folder_in(root->get(), parent))
         parent = parent.parent_path();
     return {};
 }

@@ -3,12 +3,11 @@
 #include "base/hash.h"
 #include "platform/thread.h"
 #include "services/components/child_process.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fstream>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace components {
 namespace {
@@ -30,7 +29,7 @@ ClassArchive::ClassArchive(JavaInstallation installation) : installation_(std::m
 }
 
 std::string ClassArchive::jvm_option(const std::filesystem::path& server_folder) const {
-    if (::access(archive_.c_str(), R_OK) == 0) return "-XX:SharedArchiveFile=" + archive_;
+    if (platform::can_access(archive_, platform::Access::read)) return "-XX:SharedArchiveFile=" + archive_;
     return "-XX:DumpLoadedClassList=" + (server_folder / class_list_file).string();
 }
 
@@ -42,11 +41,8 @@ void ClassArchive::build_from(const std::filesystem::path& server_folder) {
     if (classes.empty()) return;
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
         platform::set_niceness(5);
-        const int lock = ::open(installation_.scratch.c_str(), O_RDONLY | O_CLOEXEC);
-        if (lock < 0) return;
-        if (::flock(lock, LOCK_EX | LOCK_NB) == 0 && ::access(archive_.c_str(), R_OK) != 0)
-            dump(classes, stop);
-        ::close(lock);
+        const platform::Descriptor lock = platform::open_locked(installation_.scratch, platform::LockMode::try_exclusive);
+if (lock && !platform::can_access(archive_, platform::Access::read)) dump(classes, stop);
     });
 }
 
@@ -59,18 +55,17 @@ void ClassArchive::dump(const std::string& classes, const std::stop_token& stop)
                                     {{"LANG", "C.UTF-8"}},
                                     installation_.scratch};
     const auto result = run_process(command, classes, std::chrono::minutes(10), 0, stop);
-    const int file = ::open(partial.c_str(), O_RDONLY | O_CLOEXEC);
-    if (file < 0) return;
+    const platform::Descriptor file = platform::open_for_reading(partial);
+if (!file) return;
     std::error_code error;
     // A JVM crashes on a damaged archive, so the file must be durable before it gets its name.
-    if (result && result->exit_code == 0 && ::fsync(file) == 0) {
+    if (result && result->exit_code == 0 && platform::sync_file(file)) {
         for (std::filesystem::directory_iterator old(installation_.scratch, error), end; !error && old != end;
              old.increment(error))
-            if (old->path().extension() == ".jsa") ::unlink(old->path().c_str());
+            if (old->path().extension() == ".jsa") platform::remove_file(old->path());
         std::filesystem::rename(partial, archive_, error);
     }
-    ::close(file);
-    ::unlink(partial.c_str());
+    platform::remove_file(partial);
 }
 
 } // namespace components

@@ -1,10 +1,8 @@
 #include "services/components/jars/files.h"
 
 #include <algorithm>
-#include <fcntl.h>
 #include <fstream>
 #include <sstream>
-#include <sys/file.h>
 
 namespace components {
 
@@ -32,9 +30,5 @@ std::vector<fs::path> folder_entries(const fs::path& folder) {
     return entries;
 }
 
-platform::Descriptor open_locked(const fs::path& path, int flags, int operation) {
-    platform::Descriptor file(::open(path.c_str(), flags | O_CLOEXEC, 0600));
-    return file && ::flock(file.get(), operation) == 0 ? std::move(file) : platform::Descriptor();
-}
 
 } // namespace components

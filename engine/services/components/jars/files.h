@@ -1,7 +1,6 @@
 // File access for code that runs under with_install_lock(). Any thread that may block.
 #pragma once
 
-#include "platform/descriptor.h"
 
 #include <filesystem>
 #include <vector>
@@ -14,7 +13,5 @@ std::string file_content(const std::filesystem::path& file);
 void append_to_file(const std::filesystem::path& file, std::string_view data);
 /// Returns the sorted entries of a folder, or none if it cannot be read.
 std::vector<std::filesystem::path> folder_entries(const std::filesystem::path& folder);
-/// Calls open() and flock(). Returns an empty descriptor if either fails.
-platform::Descriptor open_locked(const std::filesystem::path& path, int flags, int operation);
 
 } // namespace components

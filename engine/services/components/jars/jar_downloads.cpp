@@ -3,12 +3,11 @@
 #include "platform/descriptor.h"
 #include "io/crypto/digest.h"
 #include "services/components/jars/maven.h"
+#include "platform/files.h"
 
 #include <algorithm>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <sys/mman.h>
 
 namespace components {
 namespace {
@@ -18,17 +17,15 @@ namespace fs = std::filesystem;
 bool has_pinned_content(const fs::path& file, const PinnedJar& jar) {
     const auto size = static_cast<std::size_t>(jar.bytes);
     if (std::error_code ignored; fs::file_size(file, ignored) != size) return false;
-    const platform::Descriptor opened(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
-    void* const mapped = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, opened.get(), 0);
-    if (mapped == MAP_FAILED) return false;
-    const auto digest = crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped), size});
-    ::munmap(mapped, size);
+    const auto mapped = platform::map_file(file, size);
+if (!mapped) return false;
+    const auto digest = crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped.get()), size});
     return fmt::format("{:02x}", fmt::join(digest, "")) == jar.sha256;
 }
 
 /// Copies `file` into the store. Returns false if it is missing or is not the pinned one.
 bool adopt_jar(const fs::path& file, const PinnedJar& jar, const PackageStore& store) {
-    if (::access(file.c_str(), R_OK) != 0) return false;
+    if (!platform::can_access(file, platform::Access::read)) return false;
     const fs::path copy = store.work / jar.sha256;
     fs::copy_file(file, copy, fs::copy_options::overwrite_existing);
     if (!has_pinned_content(copy, jar)) return false;

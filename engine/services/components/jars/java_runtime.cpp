@@ -3,9 +3,10 @@
 #include "base/text.h"
 #include "services/components/jars/files.h"
 #include "services/components/progress.h"
+#include "platform/files.h"
+#include "platform/spawn.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace components {
 namespace {
@@ -53,7 +54,7 @@ base::Result<JavaRuntime> find_java(const std::stop_token& stop) {
     std::string cause;
     for (const std::string& folder : folders) {
         const std::string executable = folder + "/java";
-        if (!folder.starts_with('/') || ::access(executable.c_str(), X_OK) != 0) continue;
+        if (!folder.starts_with('/') || !platform::can_access(executable, platform::Access::execute)) continue;
         const JavaRuntime java = inspect_java(executable, stop);
         if (java.version >= min_java_version) return java;
         if (!cause.empty()) continue;

@@ -4,6 +4,7 @@
 #include "services/components/child_process.h"
 #include "services/components/jars/files.h"
 #include "services/components/progress.h"
+#include "platform/spawn.h"
 
 #include <fmt/format.h>
 #include <future>

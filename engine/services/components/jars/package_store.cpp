@@ -3,9 +3,8 @@
 #include "platform/descriptor.h"
 #include "services/components/cache_layout.h"
 #include "services/components/jars/files.h"
+#include "platform/files.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
 
 namespace components {
 namespace {
@@ -28,7 +27,7 @@ std::vector<fs::path> markers_in(const fs::path& package) {
 }
 
 bool path_exists(const fs::path& path) {
-    return ::access(path.c_str(), F_OK) == 0;
+    return platform::can_access(path, platform::Access::exists);
 }
 
 } // namespace
@@ -63,7 +62,7 @@ fs::path PackageStore::folder(const JavaPackage& package) const {
 
 std::shared_ptr<void> PackageStore::hold(const fs::path& package_folder) const {
     const auto locks = std::make_shared<std::pair<platform::Descriptor, platform::Descriptor>>(
-        open_locked(use_lock_, O_RDONLY | O_CREAT, LOCK_SH), open_locked(package_folder, O_RDONLY, LOCK_SH));
+        platform::open_locked(use_lock_, platform::LockMode::shared, platform::LockFile::create_read_only), platform::open_locked(package_folder, platform::LockMode::shared));
     std::error_code ignored;
     fs::last_write_time(marker_of(package_folder), fs::file_time_type::clock::now(), ignored);
     return path_exists(package_folder) ? locks : nullptr;
@@ -75,7 +74,7 @@ void PackageStore::publish(const fs::path& staged, const fs::path& package_folde
     auto written = folder_entries(staged);
     written.insert(written.end(), {staged, work / "marker"});
     for (const fs::path& path : written)
-        if (::fsync(platform::Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC)).get()) != 0)
+        if (!platform::sync_file(platform::open_for_reading(path)))
             throw fs::filesystem_error("fsync", path, {errno, std::generic_category()});
     fs::create_directories(package_folder.parent_path());
     // The folder exists if it was held when the package was uninstalled.
@@ -98,7 +97,7 @@ void PackageStore::sweep() const {
     for (const fs::path& package : folder_entries(root / "packages"))
         for (const fs::path& revision : folder_entries(package)) {
             if (!fs::is_directory(revision) || fs::exists(marker_of(revision))) continue;
-            const platform::Descriptor lock = open_locked(revision, O_RDONLY, LOCK_EX | LOCK_NB);
+            const platform::Descriptor lock = platform::open_locked(revision, platform::LockMode::try_exclusive);
             if (!lock) continue;
             // The rename keeps an interrupted deletion from looking like a complete folder.
             const fs::path deleted = package / "deleted";

@@ -8,10 +8,10 @@
 #include "session/local/control/control_socket.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/node_list.h"
+#include "platform/descriptor.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace local {
 namespace {
@@ -55,7 +55,7 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
         return base::Error(
             base::ErrorCategory::unavailable,
             fmt::format("The cluster in {} is not running. Start it first.", data_dir.string()));
-    ::close(*socket);
+    platform::close_descriptor(*socket);
     const auto owner = load_admin_connection(data_dir);
     if (!owner) return owner.error();
     platform::PosixDisk disk;

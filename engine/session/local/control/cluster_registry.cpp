@@ -8,11 +8,11 @@
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/node_list.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -21,16 +21,15 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Whether `path` itself, not the target of a link, has this file type and belongs to this user.
-bool is_own_file(const fs::path& path, mode_t type) {
-    struct stat status{};
-    return ::lstat(path.c_str(), &status) == 0 && (status.st_mode & S_IFMT) == type &&
-           status.st_uid == ::geteuid();
+bool is_own_file(const fs::path& path, platform::FileType type) {
+const auto status = platform::link_status(path);
+return status && status->type == type && status->is_own;
 }
 
 /// Another user can recreate a deleted folder under /tmp. Their files are never opened, because a FIFO or a
 /// socket that accepts nothing would block.
 std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
-    if (!is_own_file(data_dir / node_list_name, S_IFREG)) return std::nullopt;
+    if (!is_own_file(data_dir / node_list_name, platform::FileType::regular)) return std::nullopt;
     RegisteredCluster cluster{data_dir.filename(), data_dir, {}, false};
     platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
@@ -39,9 +38,9 @@ std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
             if (node.ref.kind == api::NodeKind::broker)
                 cluster.bootstrap += (cluster.bootstrap.empty() ? "" : ",") + node.endpoint.text();
     }
-    if (!is_own_file(data_dir / control_socket_name, S_IFSOCK)) return cluster;
+    if (!is_own_file(data_dir / control_socket_name, platform::FileType::socket)) return cluster;
     if (const auto socket = connect_control_socket(data_dir)) {
-        ::close(*socket);
+        platform::close_descriptor(*socket);
         cluster.running = true;
     }
     if (!cluster.running && !check_not_attached(data_dir)) return std::nullopt; // Its `attach` was killed.
@@ -96,7 +95,7 @@ std::vector<fs::path> ClusterRegistry::entries() const {
     std::vector<fs::path> links;
     std::error_code error;
     for (fs::directory_iterator at(root_, error), end; !error && at != end; at.increment(error))
-        if (is_own_file(at->path(), S_IFLNK)) links.push_back(at->path());
+        if (is_own_file(at->path(), platform::FileType::link)) links.push_back(at->path());
     return links;
 }
 

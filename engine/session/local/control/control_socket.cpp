@@ -1,19 +1,18 @@
 #include "session/local/control/control_socket.h"
 
-#include "io/net/descriptor.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/process.h"
+#include "platform/sockets.h"
+
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/json/parse.hpp>
 #include <cstring>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <set>
-#include <sys/socket.h>
-#include <sys/stat.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -31,9 +30,8 @@ constexpr std::size_t max_control_clients = 64;
 
 /// A client sends passwords and IAM keys, so root does not trust another user's process either.
 bool peer_is_this_user(int socket) {
-    ucred peer{};
-    socklen_t size = sizeof peer;
-    return ::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == ::geteuid();
+    const auto peer = platform::local_peer(socket);
+return peer && peer->user == platform::user_id();
 }
 
 class Client;
@@ -41,13 +39,10 @@ class Client;
 } // namespace
 
 SocketPath::SocketPath(const fs::path& folder) : text((folder / control_socket_name).string()) {
-    if (text.size() < sizeof(sockaddr_un::sun_path)) return;
-    descriptor = ::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC);
-    text = fmt::format("/proc/self/fd/{}/{}", descriptor, control_socket_name);
-}
+    if (platform::fits_local_address(text)) return;
 
-SocketPath::~SocketPath() {
-    if (descriptor >= 0) ::close(descriptor);
+descriptor = platform::open_folder_reference(folder);
+text = platform::descriptor_path(descriptor.get()) + '/' + control_socket_name;
 }
 
 struct ControlSocket::State : std::enable_shared_from_this<State> {
@@ -101,8 +96,8 @@ private:
             R"({"ok":false,"error":"INVALID_REQUEST","sentence":"The control socket accepts only 'attach'. )"
             R"(Use the ripariumctl of the Riparium version that runs the cluster."})"
             "\n";
-        (void)::send(socket_.native_handle(), rejection.data(), rejection.size(),
-                     MSG_NOSIGNAL | MSG_DONTWAIT);
+        const platform::SendPart part{rejection.data(), rejection.size()};
+platform::send_parts(socket_.native_handle(), {&part, 1});
     }
 
     stream_protocol::socket socket_;
@@ -117,7 +112,7 @@ void ControlSocket::State::accept() {
         [self = shared_from_this()](boost::system::error_code error, stream_protocol::socket socket) {
             if (!self->acceptor.is_open()) return;
             if (!error && self->clients.size() < max_control_clients) {
-                net::close_on_exec(socket.native_handle());
+                platform::close_on_exec(socket.native_handle());
                 const auto client = std::make_shared<Client>(std::move(socket), self);
                 self->clients.insert(client);
                 client->read();
@@ -143,13 +138,16 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
     fs::remove(path, gone);
     boost::system::error_code error;
     state->acceptor.open(stream_protocol(), error);
-    if (!error) net::close_on_exec(state->acceptor.native_handle());
+    if (!error) platform::close_on_exec(state->acceptor.native_handle());
     // bind() gives the file the socket's mode, so other users never have a chance to connect.
-    if (!error && ::fchmod(state->acceptor.native_handle(), S_IRUSR | S_IWUSR) != 0)
+    if (!error && !platform::make_socket_private(state->acceptor.native_handle()))
         error.assign(errno, boost::system::system_category());
     if (!error) state->acceptor.bind(stream_protocol::endpoint(address.text), error);
-    if (!error && ::chmod(address.text.c_str(), S_IRUSR | S_IWUSR) != 0)
-        error.assign(errno, boost::system::system_category());
+    if (!error) {
+std::error_code failure;
+fs::permissions(address.text, fs::perms::owner_read | fs::perms::owner_write, failure);
+error.assign(failure.value(), boost::system::system_category());
+}
     if (!error) state->acceptor.listen(stream_protocol::acceptor::max_listen_connections, error);
     if (error)
         return Error(
@@ -172,20 +170,15 @@ Result<int> connect_control_socket(const fs::path& folder) {
                      fmt::format("{} is a symbolic link, and could lead to another program. Remove it.",
                                  (folder / control_socket_name).string()));
     const SocketPath path(folder);
-    const int socket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    std::strncpy(address.sun_path, path.text.c_str(), sizeof address.sun_path - 1);
-    if (socket >= 0 && ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
-        if (peer_is_this_user(socket)) return socket;
-        ::close(socket);
+    platform::Descriptor socket = platform::open_local_socket(platform::LocalSocketType::stream);
+if (socket && platform::connect_local(socket.get(), path.text)) {
+if (peer_is_this_user(socket.get())) return socket.release();
         return Error(ErrorCategory::unavailable,
                      fmt::format("The control socket in {} belongs to a process of another user. Run this "
                                  "command as that user.",
                                  folder.string()));
     }
     const int reason = errno;
-    if (socket >= 0) ::close(socket);
     const std::string name = folder.string();
     if (reason == ENOENT && !fs::exists(folder))
         return Error(ErrorCategory::unavailable,

@@ -6,6 +6,7 @@
 
 #include "base/result.h"
 #include "io/net/loop.h"
+#include "platform/descriptor.h"
 
 #include <filesystem>
 
@@ -13,15 +14,12 @@ namespace local {
 
 inline constexpr const char* control_socket_name = "control.sock";
 
-/// The address of the socket in `folder`. It goes through /proc/self/fd if the path is too long.
+/// The address of the socket in `folder`. It goes through a descriptor of the folder if the path is too long.
 struct SocketPath {
     explicit SocketPath(const std::filesystem::path& folder);
-    ~SocketPath();
-    SocketPath(const SocketPath&) = delete;
-    SocketPath& operator=(const SocketPath&) = delete;
 
     std::string text;
-    int descriptor = -1;
+    platform::Descriptor descriptor;
 };
 
 class ControlSocket {

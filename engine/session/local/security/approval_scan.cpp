@@ -11,14 +11,12 @@
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
+#include "platform/files.h"
 
 #include <algorithm>
-#include <dirent.h>
 #include <fmt/format.h>
 #include <iterator>
 #include <set>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -143,30 +141,25 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
     // A document implies this name. A link with any other name is the user's own choice of path.
     if (top.extension() == ".data" && fs::is_symlink(top, ignored))
         if (!store.contains(links.emplace_back(symlink_approval(top)))) return links;
-    std::set<std::pair<dev_t, ino_t>> visited;
+    std::set<std::pair<std::uint64_t, std::uint64_t>> visited;
     for (std::vector<fs::path> pending{top}; !pending.empty();) {
         const fs::path current = std::move(pending.back());
         pending.pop_back();
-        if (struct stat info{};
-            ::stat(current.c_str(), &info) == 0 && !visited.emplace(info.st_dev, info.st_ino).second)
-            continue;
-        // fs::directory_iterator would build a path for each of the many regular files.
-        DIR* const stream = ::opendir(current.c_str());
-        for (const dirent* entry = nullptr; stream && (errno = 0, entry = ::readdir(stream));) {
-            const std::string_view name = entry->d_name;
-            if (entry->d_type == DT_REG || name == "." || name == "..") continue;
+        const auto status = platform::file_status(current);
+if (status && !visited.emplace(status->device, status->inode).second) continue;
+
+std::error_code error;
+for (const auto& [name, is_known_folder] : platform::list_except_regular_files(current, error)) {
             fs::path path = current / name;
-            if (entry->d_type != DT_DIR && fs::is_symlink(path, ignored)) {
+            if (!is_known_folder && fs::is_symlink(path, ignored)) {
                 links.push_back(symlink_approval(path));
                 if (store.contains(links.back()) && fs::is_directory(path, ignored))
                     pending.push_back(fs::canonical(path, ignored));
-            } else if (entry->d_type == DT_DIR || fs::is_directory(path, ignored)) {
+            } else if (is_known_folder || fs::is_directory(path, ignored)) {
                 pending.push_back(std::move(path));
             }
         }
-        const std::error_code error(errno, std::generic_category());
-        if (stream) ::closedir(stream);
-        if (error && fs::is_directory(current, ignored) && ::access(current.c_str(), X_OK) == 0)
+        if (error && fs::is_directory(current, ignored) && platform::can_access(current, platform::Access::execute))
             return base::Error(base::ErrorCategory::io,
                                fmt::format("{} cannot be checked for symbolic links: {}. Make it readable.",
                                            current.string(), error.message()));

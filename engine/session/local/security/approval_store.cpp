@@ -5,14 +5,13 @@
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "session/local/topology/address_registry.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <condition_variable>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <mutex>
 #include <set>
-#include <sys/stat.h>
 
 namespace local {
 
@@ -37,28 +36,17 @@ std::string digest_of(const api::Approval& approval) {
                                        approval.value));
 }
 
-/// Tells a folder from another one at the same path. No archive or copy can set these values.
-struct FolderIdentity {
-    std::uint64_t inode = 0;
-    statx_timestamp created{}; ///< Zero if the file system does not record it.
-};
-
-FolderIdentity identity_of_folder(const fs::path& folder) {
-    struct statx info{};
-    if (::statx(AT_FDCWD, folder.c_str(), 0, STATX_INO | STATX_BTIME, &info) != 0) return {};
-    return {info.stx_ino, (info.stx_mask & STATX_BTIME) != 0 ? info.stx_btime : statx_timestamp()};
-}
 
 /// The modification time of an approval's file is the time of its grant or its last use.
 void record_use(const fs::path& file) {
-    ::utimensat(AT_FDCWD, file.c_str(), nullptr, 0);
+    platform::touch_file(file);
 }
 
 /// Returns the status of each file and folder at or below `path`.
-std::vector<struct stat> stat_tree(const fs::path& path, std::error_code& error) {
-    std::vector<struct stat> entries;
+std::vector<platform::FileStatus> stat_tree(const fs::path& path, std::error_code& error) {
+    std::vector<platform::FileStatus> entries;
     const auto add = [&](const fs::path& entry) {
-        if (struct stat info{}; ::stat(entry.c_str(), &info) == 0) entries.push_back(info);
+        if (const auto status = platform::file_status(entry)) entries.push_back(*status);
     };
     add(path);
     for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
@@ -70,10 +58,10 @@ std::vector<struct stat> stat_tree(const fs::path& path, std::error_code& error)
 bool changed_since_last_use(const fs::path& approval_file, const fs::path& approval_folder,
                             const std::vector<fs::path>& paths) {
     constexpr int margin_seconds = 40; // Helpers save their state after Riparium has crashed.
-    struct stat approval{};
-    if (::stat(approval_file.c_str(), &approval) != 0) return true;
-    const auto is_newer = [&](const struct stat& entry) {
-        return entry.st_ctime > approval.st_mtime + margin_seconds;
+    const auto approval = platform::file_status(approval_file);
+if (!approval) return true;
+    const auto is_newer = [&](const platform::FileStatus& entry) {
+        return entry.changed.seconds > approval->modified.seconds + margin_seconds;
     };
     for (const fs::path& path : paths) {
         std::error_code error;
@@ -82,7 +70,7 @@ bool changed_since_last_use(const fs::path& approval_file, const fs::path& appro
         fs::path ancestor = approval_folder;
         for (const fs::path& name : path.lexically_relative(approval_folder).parent_path()) {
             ancestor /= name;
-            if (struct stat info{}; ::stat(ancestor.c_str(), &info) == 0 && is_newer(info)) return true;
+            if (const auto status = platform::file_status(ancestor); status && is_newer(*status)) return true;
         }
     }
     return false;
@@ -92,10 +80,10 @@ bool changed_since_last_use(const fs::path& approval_file, const fs::path& appro
 /// folder was created later. `serve` granted its options just before it created the folder.
 void upgrade_approval(const api::Approval& approval, const fs::path& file) {
     const fs::path old = file.parent_path() / digest_of(approval);
-    struct stat granted{};
-    if (::stat(old.c_str(), &granted) != 0) return;
-    const FolderIdentity folder = identity_of_folder(approval.folder);
-    if (folder.inode == 0 || folder.created.tv_sec > granted.st_mtime + 2) return;
+    const auto granted = platform::file_status(old);
+if (!granted) return;
+const auto folder = platform::identity_of_folder(approval.folder);
+if (folder.inode == 0 || folder.created.seconds > granted->modified.seconds + 2) return;
     std::error_code ignored;
     fs::rename(old, file, ignored);
     record_use(file);
@@ -206,16 +194,16 @@ void ApprovalStore::revoke_all(const fs::path& folder) const {
 std::string files_fingerprint(const fs::path& path) {
     std::set<std::string> files;
     std::error_code error;
-    for (const struct stat& info : stat_tree(path, error))
-        if (S_ISREG(info.st_mode))
-            files.insert(fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec,
-                                     info.st_ctim.tv_nsec));
+    for (const platform::FileStatus& info : stat_tree(path, error))
+        if (info.type == platform::FileType::regular)
+            files.insert(fmt::format("{} {} {}.{}", info.inode, info.size, info.changed.seconds,
+                                     info.changed.nanoseconds));
     return approval_digest(fmt::format("{} {}", error.value(), fmt::join(files, "\n")));
 }
 
 std::string folder_identity(const fs::path& folder) {
-    const auto [inode, created] = identity_of_folder(folder);
-    return fmt::format("{}-{}.{}", inode, created.tv_sec, created.tv_nsec);
+    const auto [inode, created] = platform::identity_of_folder(folder);
+    return fmt::format("{}-{}.{}", inode, created.seconds, created.nanoseconds);
 }
 
 } // namespace local

@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "io/crypto/certificates.h"
-#include "io/net/interfaces.h"
+#include "platform/interfaces.h"
 #include "kafka/security/principal_rules.h"
 #include "platform/private_files.h"
 #include "session/local/security/admin_connection.h"
@@ -34,7 +34,7 @@ std::vector<std::string> certificate_names_of(const node::Config& node) {
     for (const node::Listener& listener : node.listeners) {
         if (listener.is_public())
             add({listener.endpoint.host, "host.docker.internal", "host.containers.internal"});
-        if (listener.advertised) add({listener.advertised->host, net::host_name()});
+        if (listener.advertised) add({listener.advertised->host, platform::host_name()});
     }
     return names;
 }

@@ -10,10 +10,10 @@
 #include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_owner.h"
 #include "session/local/topology/node_list.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -118,7 +118,7 @@ Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_tok
     }
     if (store) (void)StoreFence(spec, *store).with_timeout(&StoreFence::release);
     release_remote_store(spec);
-    if (!spec.config.is_s3()) (void)::rmdir(store_root_text(spec).c_str()); // Only if it is empty.
+    if (!spec.config.is_s3()) platform::remove_empty_folder(store_root_text(spec)); // Only if it is empty.
     return {};
 }
 

@@ -3,16 +3,15 @@
 #include "base/log.h"
 #include "io/net/range_claim.h"
 #include "platform/posix_disk.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
 #include <charconv>
 #include <cstdlib>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <sstream>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace local {
 
@@ -27,22 +26,9 @@ constexpr base::TimestampMs range_reuse_delay_ms = 60 * 60 * 1000;
 constexpr base::TimestampMs not_released = -1;
 
 /// An exclusive lock on the address registry. The kernel releases it if the process ends.
-class AddressRegistryLock {
-public:
-    explicit AddressRegistryLock(const fs::path& file)
-        : descriptor_(
-              ::open((file.string() + ".lock").c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600)) {
-        if (descriptor_ >= 0) (void)::flock(descriptor_, LOCK_EX);
-    }
-    ~AddressRegistryLock() {
-        if (descriptor_ >= 0) ::close(descriptor_);
-    }
-    AddressRegistryLock(const AddressRegistryLock&) = delete;
-    AddressRegistryLock& operator=(const AddressRegistryLock&) = delete;
-
-private:
-    int descriptor_;
-};
+platform::Descriptor lock_address_registry(const fs::path& file) {
+return platform::open_locked(file.string() + ".lock", platform::LockMode::exclusive, platform::LockFile::create_no_follow);
+}
 
 /// Resolves symbolic links, so that each folder has one name.
 fs::path canonical_folder(const fs::path& folder) {
@@ -70,7 +56,7 @@ std::int32_t AddressRegistry::reserve_range(
     if (file_.empty()) return choose({});
     std::error_code error;
     fs::create_directories(file_.parent_path(), error);
-    const AddressRegistryLock lock(file_);
+    const platform::Descriptor lock = lock_address_registry(file_);
     const Entries before = read();
     const fs::path own = folder.empty() ? fs::path() : canonical_folder(folder);
     Entries entries;
@@ -116,7 +102,7 @@ void AddressRegistry::update_release_times(const std::function<void(ReleaseTimes
     if (file_.empty()) return;
     std::error_code ignored;
     fs::create_directories(file_.parent_path(), ignored);
-    const AddressRegistryLock lock(file_);
+    const platform::Descriptor lock = lock_address_registry(file_);
 
     platform::PosixDisk disk;
     const fs::path file = fs::path(file_).replace_extension(".released");

@@ -1,7 +1,7 @@
 #include "session/local/topology/node_plan.h"
 
 #include "api/rows/remote_store.h"
-#include "io/net/interfaces.h"
+#include "platform/interfaces.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/security/authorizer.h"
@@ -192,7 +192,7 @@ void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
 base::Result<std::string> public_host(api::ListenerReach reach) {
     if (reach == api::ListenerReach::machine) return std::string();
     const bool containers = reach == api::ListenerReach::containers;
-    std::string host = containers ? net::container_bridge_address() : net::local_network_address();
+    std::string host = containers ? platform::container_bridge_address() : platform::local_network_address();
     if (!host.empty()) return host;
     return base::Error(base::ErrorCategory::invalid_argument,
                        containers

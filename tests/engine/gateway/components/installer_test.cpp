@@ -114,3 +114,4 @@ for name in ('one', 'two'):
 
 RIPARIUM_TEST(InstallerTest)
 #include "installer_test.moc"
+#include "platform/spawn.h"

@@ -1,6 +1,6 @@
-#include "io/net/interfaces.h"
+#include "platform/interfaces.h"
 
-#include "io/net/address.h"
+#include "platform/sockets.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -12,7 +12,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace net {
+namespace platform {
 namespace {
 
 /// Interface name prefixes. Bridges that outlive their containers come first.
@@ -84,11 +84,11 @@ std::vector<std::string> own_addresses_of(const std::string& host) {
         for (const Interface& entry : interfaces_that_are_up()) found.insert(entry.address);
     } else if (::getaddrinfo(host.c_str(), nullptr, &hints, &all) == 0) {
         for (const addrinfo* entry = all; entry; entry = entry->ai_next)
-            if (const std::string address = ipv4_text(entry->ai_addr); can_bind({address, 0}))
+            if (const std::string address = ipv4_text(entry->ai_addr); can_listen(address, 0))
                 found.insert(address);
         ::freeaddrinfo(all);
     }
     return {found.begin(), found.end()};
 }
 
-} // namespace net
+} // namespace platform

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace net {
+namespace platform {
 
 /// Returns the IPv4 address of a Docker, Podman, Incus or LXC bridge, which both containers and the host can
 /// reach. Empty if none is up.
@@ -17,4 +17,4 @@ std::string host_name();
 /// if it is empty. A name can block for a DNS lookup.
 std::vector<std::string> own_addresses_of(const std::string& host);
 
-} // namespace net
+} // namespace platform

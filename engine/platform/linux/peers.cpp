@@ -1,7 +1,6 @@
-#include "io/net/peer_user.h"
+#include "platform/peers.h"
 
 #include "platform/helper_mark.h"
-#include "io/net/socket_endpoint.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -16,7 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-namespace net {
+namespace platform {
 namespace {
 
 template <class Body>
@@ -26,7 +25,7 @@ struct NetlinkMessage {
 };
 
 /// Builds the lookup of the peer's socket, whose source is our remote end.
-std::optional<inet_diag_req_v2> peer_socket_query(const Endpoint& local, const Endpoint& remote) {
+std::optional<inet_diag_req_v2> peer_socket_query(const SocketAddress& local, const SocketAddress& remote) {
     inet_diag_req_v2 query{};
     query.sdiag_family = remote.host.find(':') == std::string::npos ? AF_INET : AF_INET6;
     query.sdiag_protocol = IPPROTO_TCP;
@@ -41,7 +40,7 @@ std::optional<inet_diag_req_v2> peer_socket_query(const Endpoint& local, const E
 }
 
 /// Returns the socket at `remote` that is connected to `local`, or that listens if the port of `local` is 0.
-std::optional<inet_diag_msg> look_up_socket(const Endpoint& local, const Endpoint& remote) {
+std::optional<inet_diag_msg> look_up_socket(const SocketAddress& local, const SocketAddress& remote) {
     const auto query = peer_socket_query(local, remote);
     if (!query) return std::nullopt;
     const int kernel = ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
@@ -96,12 +95,12 @@ PeerKind kind_of_process(int pid) {
     std::ifstream limits(proc_path(pid, "limits"));
     for (std::string line; std::getline(limits, line);) {
         if (!line.starts_with(prefix)) continue;
-        switch (static_cast<platform::HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
-        case platform::HelperKind::connect_worker:
+        switch (static_cast<HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
+        case HelperKind::connect_worker:
             return PeerKind::connect_worker;
-        case platform::HelperKind::sql_server:
+        case HelperKind::sql_server:
             return PeerKind::sql_server;
-        case platform::HelperKind::function:
+        case HelperKind::function:
             return PeerKind::function;
         }
         return PeerKind::owner;
@@ -128,11 +127,8 @@ std::optional<Peer> peer_with_socket(int pid, std::uint32_t inode) {
 
 } // namespace
 
-PeerKind identify_peer(const Endpoint& local, const Endpoint& remote) {
-    return identify_peer_process(local, remote).kind;
-}
 
-Peer identify_peer_process(const Endpoint& local, const Endpoint& remote) {
+Peer identify_peer_process(const SocketAddress& local, const SocketAddress& remote) {
     const auto socket = look_up_socket(local, remote);
     if (!is_open_by_this_user(socket)) return {};
 
@@ -165,7 +161,7 @@ void mark_as_admitted(int socket) {
     if (::fstat(socket, &status) == 0) ::fchmod(socket, (status.st_mode & ACCESSPERMS) | S_ISVTX);
 }
 
-bool is_own_server(const Endpoint& local, const Endpoint& remote) {
+bool is_own_server(const SocketAddress& local, const SocketAddress& remote) {
     // Closing a listener resets the connections in its queue. So a connection that is still queued at the
     // second lookup belongs to the listener that the first lookup found.
     const auto listener = look_up_socket({local.host, 0}, remote);
@@ -176,8 +172,8 @@ bool is_own_server(const Endpoint& local, const Endpoint& remote) {
 }
 
 bool reaches_own_server(int socket) {
-    const auto local = socket_endpoint(socket, ::getsockname),
-               remote = socket_endpoint(socket, ::getpeername);
+    const auto local = socket_address(socket, SocketEnd::local),
+               remote = socket_address(socket, SocketEnd::remote);
     return !can_identify_peers() || (local && remote && is_own_server(*local, *remote));
 }
 
@@ -197,4 +193,4 @@ bool can_identify_peers() {
     return supported;
 }
 
-} // namespace net
+} // namespace platform
