@@ -10,6 +10,7 @@ import sys
 from xml.etree import ElementTree
 
 import assertions
+import platform_boundary
 import source
 import structure
 
@@ -240,6 +241,7 @@ def check_file(root, path, text, table, sources):
         code = source.blank(text)
         sources[path] = text, code
         yield from check_includes(root, path, text, table)
+        yield from platform_boundary.violations(path, text, code)
         yield from check_coroutines(code)
         yield from check_connects(code)
         yield from assertions.violations(code)

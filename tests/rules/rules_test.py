@@ -8,8 +8,9 @@ import rules
 
 TABLE = '''
 ```
-base < io < net < kafka < wire < storage < client < records < security < features
+base < platform < io < net < kafka < wire < storage < client < records < security < features
 base      <-
+platform  <- base
 wire      <- base
 net       <- base wire
 storage   <- base wire
@@ -76,6 +77,22 @@ class Rules(unittest.TestCase):
                       'QTRY_VERIFY(a && a->size() == 1)', 'QVERIFY2(a == b, seed)']:
             with self.subTest(check):
                 self.accepted('tests/engine/a.cpp', f'void f() {{ {check}; }}')
+
+    def test_only_the_platform_implementation_uses_the_operating_system(self):
+        self.write('engine/platform/README.md', '# platform\n')
+        uses = ('#include <unistd.h>', '#include <sys/prctl.h>', 'int a = ::prctl(1);', '(void)::close(1);', 'int a = getpid();',
+                'int a = pthread_setname_np(b, c);', 'int a = MSG_NOSIGNAL;', 'auto a = "/proc/self/exe";', 'auto a = "/sys";')
+
+        for text in uses:
+            self.accepted('engine/platform/linux/a.cpp', text)
+            self.accepted('tests/engine/a.cpp', text)
+            for name in ('engine/platform/a.h', 'engine/net/a.cpp', 'app/a.cpp', 'ui/panes/a.cpp'):
+                self.refused(name, text, 'use the operating system')
+                self.write(name, '')
+
+    def test_comments_members_and_standard_names_are_not_system_calls(self):
+        self.accepted('engine/net/a.cpp', '#include <csignal>\n// ::prctl() and /proc/self\n'
+                                          'int a = f(b.fork(), B<int>::close(), std::raise(SIGINT), "/process", "SIGHUP");\n')
 
     def test_the_table_cannot_allow_a_higher_layer(self):
         self.refused('engine/net/a.cpp', '#include "wire/b.h"\n', 'net is below wire')

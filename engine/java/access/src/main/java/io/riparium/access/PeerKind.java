@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The principal behind a connection, by the rules of engine/io/net/peer_user.h. Any thread. Source: proc(5). */
+/** The principal behind a connection, by the rules of engine/platform/peers.h. Any thread. Source: proc(5). */
 public enum PeerKind {
     OWNER,
     CONNECT_WORKER,
