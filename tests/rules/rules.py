@@ -49,6 +49,7 @@ FORBIDDEN = [
      r'(?:org|com|apache)', 'the host of a package registry'),
     (r'\b(?:TODO|FIXME|XXX)\b', 'unfinished work'),
 ]
+NUMBERED_COLUMN = re.compile(r'(?:cells_?\[|(?:At|For|By)Column\(|setColumn(?:Hidden|Width)\(|column\(\) [=!]= )\d')
 SLEEPS = r'\b(?:sleep_for|sleep_until|usleep|qSleep|qWait)\s*\(|\btime\.sleep\('
 
 
@@ -121,6 +122,12 @@ def check_connects(code):
     for offset, arguments in source.calls(code, 'connect'):
         if len(arguments) == 3 and arguments[2].lstrip().startswith('['):
             yield source.line_of(code, offset), 'connect a lambda with a context object (four arguments)'
+
+
+def check_columns(path, code):
+    if path.parts[0] in ('app', 'ui'):
+        for match in NUMBERED_COLUMN.finditer(code):
+            yield source.line_of(code, match.start()), f'{match.group(0)}: name the column with an enum (decision 0155)'
 
 
 def check_sizes(path, code):
@@ -245,6 +252,7 @@ def check_file(root, path, text, table, sources):
         yield from check_coroutines(code)
         yield from check_connects(code)
         yield from assertions.violations(code)
+        yield from check_columns(path, code)
         yield from check_sizes(path, code)
 
 

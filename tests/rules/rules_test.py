@@ -110,6 +110,11 @@ class Rules(unittest.TestCase):
         self.refused('engine/wire/A.java', text % ('f();\n' * 78), 'a function of 81 lines')
         self.refused('engine/wire/A.java', 'int a;\n' * 701, '701 lines')
 
+    def test_a_column_is_named(self):
+        self.refused('ui/panes/a.cpp', 'auto text = line.cells[3];\n', 'name the column')
+        self.refused('ui/panes/a.cpp', 'auto cell = index.siblingAtColumn(2);\n', 'name the column')
+        self.accepted('ui/panes/a.cpp', 'auto text = line[UserColumn::name];\n')
+
     def test_the_window_includes_no_socket(self):
         self.refused('ui/panes/a.cpp', '#include "net/b.h"\n', 'ui may not include net')
 

@@ -14,19 +14,38 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class SampleColumn { name, records, size };
+
+struct SampleKey {
+    QString group;
+    QString name;
+    std::strong_ordering operator<=>(const SampleKey&) const = default;
+};
+
+ui::Line sampleLine(const ui::RowKey& key, const QString& name, const ui::LineCell& records = {},
+                    const ui::LineCell& size = {}) {
+    ui::Line line(key);
+    line[SampleColumn::name] = {name};
+    line[SampleColumn::records] = records;
+    line[SampleColumn::size] = size;
+    return line;
+}
+
 /// As in the real pages, the model is destroyed before the table.
 struct TablePage : QWidget {
-    ui::LinesModel model{{{u"Name"_s}, {u"Records"_s, true}, {u"Size"_s, true}}};
+    ui::LinesModel model{{{SampleColumn::name, u"Name"_s},
+                          {SampleColumn::records, u"Records"_s, true},
+                          {SampleColumn::size, u"Size"_s, true}}};
     ui::DataTable* table = new ui::DataTable(u"test"_s, this);
 
     explicit TablePage(const QString& name = u"orders"_s) {
-        model.set({{name, {{name, {}, {}}, {u"12"_s, 12, {}}, {u"3 B"_s, 3, {}}}}});
+        model.set({sampleLine(name, name, {u"12"_s, 12}, {u"3 B"_s, 3})});
         table->setUp(&model, true);
         table->resize(460, 200);
         show();
     }
     void setRow(const QString& name, const QString& records, const QString& size) {
-        model.set({{u"row"_s, {{name}, {records}, {size}}}});
+        model.set({sampleLine(u"row"_s, name, {records}, {size})});
     }
     bool isCut(int column) const {
         return table->columnWidth(column) < table->sizeHintForIndex(model.index(0, column)).width();
@@ -52,6 +71,28 @@ struct TablePage : QWidget {
 class DataTableTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_selection_follows_its_key_whatever_the_parts_contain() {
+        const ui::RowKey removed = ui::RowKey::of(SampleKey{u"a/b"_s, u"c"_s});
+        const SampleKey kept{u"a"_s, u"b/c"_s};
+        TablePage page;
+        page.model.set({sampleLine(removed, u"first"_s), sampleLine(ui::RowKey::of(kept), u"second"_s)});
+        page.table->selectRow(1);
+
+        page.model.set({sampleLine(ui::RowKey::of(kept), u"renamed"_s)});
+
+        const ui::RowKey selected = ui::rowKeyAt(page.table->selectionModel()->selectedRows().value(0));
+        QCOMPARE(selected.as<SampleKey>().value_or(SampleKey()).name, kept.name);
+    }
+
+    void a_cell_that_was_not_set_is_empty() {
+        TablePage page;
+        page.model.set({ui::Line(7)});
+
+        const QModelIndex cell = page.model.index(0, ui::columnIndex(SampleColumn::size));
+        QCOMPARE(cell.data().toString(), QString());
+        QCOMPARE(ui::rowKeyAt(cell).number().value_or(0), 7);
+    }
+
     void a_width_is_saved_although_the_model_is_destroyed_first() {
         support::WindowFixture settings;
         int width = 0;
@@ -101,7 +142,7 @@ private slots:
     void a_number_that_gets_shorter_moves_no_column() {
         support::WindowFixture settings;
         TablePage page;
-        page.table->setStretchColumn(0);
+        page.table->setStretchColumn(SampleColumn::name);
         page.table->resize(470, 200);
         const int narrow = page.table->columnWidth(1);
         page.setRow(u"orders"_s, u"1000000000000000"_s, u"3 B"_s);
@@ -125,7 +166,7 @@ private slots:
         page.table->setItemDelegateForColumn(0, &delegate);
         std::vector<ui::Line> lines;
         for (int row = 0; row < 10'000; ++row)
-            lines.push_back({QString::number(row), {{u"name"_s}, ui::countCell(row), {}}});
+            lines.push_back(sampleLine(row, u"name"_s, ui::countCell(row)));
         page.model.set(std::move(lines));
         QCOMPARE_GT(delegate.measured, 0);
         QCOMPARE_LT(delegate.measured, 100);

@@ -263,7 +263,7 @@ private slots:
         f.session().feed().event(
             api::AlarmChanged{"lag", api::AlarmState::alarm, {"SumOffsetLag", 0, "", "billing"}, 12, true},
             QDateTime::currentMSecsSinceEpoch());
-        QCOMPARE(f.select("alarms", 0).key(), u"under-min-isr"_s);
+        QCOMPARE(f.select("alarms", 0).key().name(), u"under-min-isr"_s);
         QCOMPARE(notifications.value(0).value(1).toString(), u"Alarm lag: SumOffsetLag (billing) is 12"_s);
         f.press("removeAlarm");
         QCOMPARE(f.find<ui::TableCard>("alarms")->table().csv().count('\n'), 9);

@@ -186,8 +186,14 @@ private slots:
     }
 
     void reordered_rows_are_not_duplicated() {
-        ui::LinesModel model({{u"Name"_s}});
-        const auto line = [](QChar key) { return ui::Line{key, {{key}}}; };
+        enum class Column { name };
+        ui::LinesModel model({{Column::name, u"Name"_s}});
+        const auto line = [](QChar key) {
+            const QString name(key);
+            ui::Line row(name);
+            row[Column::name] = {name};
+            return row;
+        };
         model.set({line(u'a'), line(u'b'), line(u'c')});
         model.set({line(u'c'), line(u'b')});
         QCOMPARE(model.rowCount(), 2);

@@ -14,14 +14,22 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct ConnectorListPage : ui::Page {
+    enum class Column { name, state };
+
     ui::FilterEdit* hiddenFilter = new ui::FilterEdit(u"Filter the log"_s, this);
     ui::FilterEdit* filter = new ui::FilterEdit(u"Filter connectors"_s, this);
-    ui::TableCard* list = new ui::TableCard({}, u"Connectors"_s, {{u"Name"_s}, {u"State"_s}}, this);
+    ui::TableCard* list = new ui::TableCard({}, u"Connectors"_s,
+                                            {{Column::name, u"Name"_s}, {Column::state, u"State"_s}}, this);
 
     ConnectorListPage() {
         hiddenFilter->hide();
         list->setFilter(filter);
-        list->set({{u"s3"_s, {{u"s3"_s}, ui::pillCell(u"Failed"_s, ui::style::colors().bad)}}});
+
+        ui::Line line(u"s3"_s);
+        line[Column::name] = {u"s3"_s};
+        line[Column::state] = ui::pillCell(u"Failed"_s, ui::style::colors().bad);
+        list->set({line});
+
         QVBoxLayout* column = ui::beginColumn(this);
         column->addLayout(ui::filterBar(filter));
         column->addWidget(list);

@@ -575,8 +575,8 @@ private slots:
         rig.drain();
         for (const QString& name : {u"shop"_s, u"billing"_s}) {
             page.open({u"refusals"_s, name});
-            VERIFY_STARTS_WITH(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key(),
-                               name);
+            VERIFY_STARTS_WITH(
+                page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::TableCard*>()->key().name(), name);
         }
     }
     void repeated_denials_are_merged_into_one_row_with_a_fix() {

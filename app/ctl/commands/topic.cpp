@@ -206,14 +206,12 @@ std::string text_of(const TopicDescription& description, BlockingSession& cluste
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
         const bool led = !has_no_leader(partition);
-        std::vector<std::string> cells{std::to_string(partition.index),
-                                       led ? std::to_string(partition.leader) : "none",
-                                       joined(partition.replicas),
-                                       joined(partition.isr),
-                                       led ? std::to_string(extent.first) : "?",
-                                       led ? std::to_string(extent.end) : "?"};
+        std::vector<std::string> cells{
+            std::to_string(partition.index), led ? std::to_string(partition.leader) : "none",
+            joined(partition.replicas), joined(partition.isr), led ? std::to_string(extent.first) : "?"};
         if (description.tiered)
-            cells.insert(cells.end() - 1, extent.first_local < 0 ? "?" : std::to_string(extent.first_local));
+            cells.push_back(extent.first_local < 0 ? "?" : std::to_string(extent.first_local));
+        cells.push_back(led ? std::to_string(extent.end) : "?");
         table.row(std::move(cells));
     }
     return out + table.text();

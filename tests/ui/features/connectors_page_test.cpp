@@ -223,7 +223,9 @@ private slots:
         auto sent = f.last<api::PutConnector>().config;
         QCOMPARE(sent["database.password"] + sent["database.pin"], "hunter2hunter3");
         QCOMPARE(sent["database.port"] + sent["transforms.RegexRouter.regex"], "3307(.*)");
-        QCOMPARE(f.find<ui::TableCard>("connectorList")->key().trimmed(), u"mysql"_s);
+        const auto selected = f.find<ui::TableCard>("connectorList")->key().as<api::ConnectorRef>();
+        QCOMPARE(selected.value().group, std::string());
+        QCOMPARE(QString::fromStdString(selected.value().name), u"mysql"_s);
     }
     void a_source_keeps_its_hidden_password_and_takes_json_offsets() {
         ConnectorsFixture f;

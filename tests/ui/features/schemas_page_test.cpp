@@ -79,7 +79,7 @@ private slots:
         VERIFY_CONTAINS(f.text("schemaText"), u"\"name\": \"total\""_s);
         for (int i = 0; i < 10'000; ++i) f.script.schemas.add("bulk-" + std::to_string(i), {});
         f.click("showDeletedSchemas");
-        QCOMPARE(f.find<ui::TableCard>("subjects")->key(), u"orders-value"_s);
+        QCOMPARE(f.find<ui::TableCard>("subjects")->key().name(), u"orders-value"_s);
         f.find<QLineEdit>("subjectFilter")->setText(u"LEGACY"_s);
         QCOMPARE(f.column("subjects", 2), u"deleted"_s);
     }

@@ -25,10 +25,10 @@ PairTable::PairTable(const QString& title, const QString& keyTitle, bool nullabl
     addButton_ = new QPushButton(tr("+ Add"), this);
     style::setKind(addButton_, "link"_L1);
     addButton_->setAccessibleName(tr("Add to %1").arg(title));
-    table_ = new QTableWidget(0, nullable ? 3 : 2, this);
+    const int columnCount = (nullable ? nullColumn : valueColumn) + 1;
+    table_ = new QTableWidget(0, columnCount, this);
     table_->setAccessibleName(title);
-    table_->setHorizontalHeaderLabels(
-        QStringList{keyTitle, tr("Value"), tr("Null")}.mid(0, nullable ? 3 : 2));
+    table_->setHorizontalHeaderLabels(QStringList{keyTitle, tr("Value"), tr("Null")}.mid(0, columnCount));
     table_->verticalHeader()->hide();
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 14);
     table_->horizontalHeader()->setStretchLastSection(!nullable);

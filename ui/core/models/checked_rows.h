@@ -2,8 +2,11 @@
 // Adds a check box to the first column of a model whose rows have a LinesModel::keyRole. The checks are kept
 // by key, so they survive when rows are filtered out or replaced. UI thread.
 
+#include "ui/core/models/row_key.h"
+
 #include <QIdentityProxyModel>
-#include <QSet>
+#include <set>
+#include <vector>
 
 class QAbstractItemView;
 
@@ -15,12 +18,12 @@ public:
     /// `checkedByDefault` is the state of rows that the user has not changed.
     CheckedRows(QAbstractItemModel& source, bool checkedByDefault);
 
-    bool isChecked(const QString& key) const { return toggledKeys_.contains(key) != checkedByDefault_; }
-    void setChecked(const QStringList& keys, bool checked);
+    bool isChecked(const RowKey& key) const { return toggledKeys_.contains(key) != checkedByDefault_; }
+    void setChecked(const std::vector<RowKey>& keys, bool checked);
     /// Checks or unchecks all rows that are currently in the source model.
     void setAll(bool checked);
     /// Unchecks all other rows, including those that are added later.
-    void checkOnly(const QStringList& keys);
+    void checkOnly(const std::vector<RowKey>& keys);
     /// Makes Space toggle the selected rows of `view`, whichever column is current.
     void toggleOnSpace(QAbstractItemView& view);
 
@@ -33,7 +36,7 @@ signals:
 
 private:
     bool checkedByDefault_;
-    QSet<QString> toggledKeys_;
+    std::set<RowKey> toggledKeys_;
 };
 
 } // namespace ui

@@ -1,8 +1,9 @@
 #include "ui/core/models/lines_model.h"
 #include "ui/core/style/format.h"
 
-#include <QSet>
 #include <QTextDocument>
+#include <algorithm>
+#include <set>
 
 namespace ui {
 
@@ -20,11 +21,37 @@ LineCell pillCell(const QString& text, const style::StateColors& colors, const Q
     return {.text = text, .toolTip = toolTip, .pill = &colors};
 }
 
+Line::Line(RowKey rowKey) : key(std::move(rowKey)) {}
+
+LineCell& Line::operator[](ColumnId column) {
+    const auto index = static_cast<std::size_t>(column.index);
+    if (index >= cells_.size()) cells_.resize(index + 1);
+    return cells_[index];
+}
+
+const LineCell& Line::operator[](ColumnId column) const {
+    static const LineCell empty;
+    const auto index = static_cast<std::size_t>(column.index);
+    return index < cells_.size() ? cells_[index] : empty;
+}
+
+bool Line::hasSameCells(const Line& other) const {
+    return cells_ == other.cells_;
+}
+
+RowKey rowKeyAt(const QModelIndex& index) {
+    return index.data(LinesModel::keyRole).value<RowKey>();
+}
+
 LinesModel::LinesModel(std::vector<Column> columns, QObject* parent)
     : QAbstractTableModel(parent), columns_(std::move(columns)) {}
 
 void LinesModel::removeGone(const std::vector<Line>& lines) {
-    QSet<QString> keys;
+    // Most updates only change cells or append rows.
+    const auto firstDifference = std::ranges::mismatch(lines_, lines, {}, &Line::key, &Line::key);
+    if (firstDifference.in1 == lines_.end()) return;
+
+    std::set<RowKey> keys;
     for (const Line& line : lines) keys.insert(line.key);
     for (int row = rowCount() - 1; row >= 0; --row) {
         const int last = row;
@@ -56,15 +83,15 @@ void LinesModel::set(std::vector<Line> lines) {
             beginInsertRows({}, row, row);
             lines_.insert(lines_.begin() + row, std::move(lines[i]));
             endInsertRows();
-        } else if (lines_[i].cells != lines[i].cells) {
+        } else if (!lines_[i].hasSameCells(lines[i])) {
             lines_[i] = std::move(lines[i]);
-            emit dataChanged(index(row, 0), index(row, columnCount() - 1));
+            emit dataChanged(index(row, firstColumn), index(row, columnCount() - 1));
         }
     }
     if (lines_.size() == lines.size()) return;
     // Rows that moved were inserted above; remove their old copies.
     beginRemoveRows({}, static_cast<int>(lines.size()), rowCount() - 1);
-    lines_.resize(lines.size());
+    lines_.erase(lines_.begin() + std::ssize(lines), lines_.end());
     endRemoveRows();
 }
 
@@ -84,7 +111,7 @@ QVariant LinesModel::alignment(int column) const {
 QVariant LinesModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
     const Line& line = lines_[static_cast<std::size_t>(index.row())];
-    const LineCell& cell = line.cells.at(static_cast<std::size_t>(index.column()));
+    const LineCell& cell = line[columns_.at(static_cast<std::size_t>(index.column())).id];
     switch (role) {
     case Qt::DisplayRole:
         return cell.text;
@@ -99,7 +126,7 @@ QVariant LinesModel::data(const QModelIndex& index, int role) const {
     case sortRole:
         return cell.order.isValid() ? cell.order : QVariant(cell.text);
     case keyRole:
-        return line.key;
+        return QVariant::fromValue(line.key);
     }
     return {};
 }

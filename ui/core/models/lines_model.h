@@ -2,6 +2,8 @@
 // A table model that is repeatedly given its complete contents. It signals only the differences, so views
 // keep their selection and scroll position. UI thread.
 
+#include "ui/core/models/column_id.h"
+#include "ui/core/models/row_key.h"
 #include "ui/core/style/colors.h"
 
 #include <QAbstractTableModel>
@@ -36,22 +38,38 @@ LineCell idCell(std::optional<qint64> value, const QString& toolTip = {});
 /// A state, drawn as a status pill. `colors` must refer into style::colors().
 LineCell pillCell(const QString& text, const style::StateColors& colors, const QString& toolTip = {});
 
-struct Line {
-    QString key; ///< Identifies the row; unique within a table.
-    std::vector<LineCell> cells;
+/// One row. A cell that was not set is empty.
+class Line {
+public:
+    explicit Line(RowKey rowKey);
+
+    /// The reference is valid until another cell is set.
+    LineCell& operator[](ColumnId column);
+    const LineCell& operator[](ColumnId column) const;
+    bool hasSameCells(const Line& other) const;
+
+    RowKey key; ///< Unique within a table.
+
+private:
+    std::vector<LineCell> cells_;
 };
+
+/// The key of a row of a LinesModel, or of a proxy for one. It is empty if `index` is invalid.
+RowKey rowKeyAt(const QModelIndex& index);
 
 class LinesModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     static constexpr int sortRole = Qt::UserRole;
-    static constexpr int keyRole = Qt::UserRole + 1;
+    static constexpr int keyRole = Qt::UserRole + 1; ///< Read it with rowKeyAt().
 
     struct Column {
+        ColumnId id;
         QString title;
         bool isNumber = false;
     };
 
+    /// REQUIRES: `columns` lists all enumerators of one enum, in order.
     explicit LinesModel(std::vector<Column> columns, QObject* parent = nullptr);
 
     /// Replaces all rows. A row that changes position is removed and inserted, which deselects it.

@@ -129,9 +129,9 @@ void DataTable::distributeWidth() {
             available -= it.user;
             continue;
         }
-        const int readable = digit * (column == 0 ? 20 : 12); // The first column names the row.
+        const int readable = digit * (column == firstColumn ? 20 : 12); // The first column names the row.
         // The first column names the row, so the last ones scroll out of view before it is cut much.
-        const int kept = column == 0 ? std::max(readable, viewport()->width() * 2 / 5) : readable;
+        const int kept = column == firstColumn ? std::max(readable, viewport()->width() * 2 / 5) : readable;
         // With a style sheet, the hint is a few pixels short for a bold title.
         const int title = header->sectionSizeHint(column) + digit / 2;
         const int least = std::max({title, it.minimum, std::min(it.content, kept)});

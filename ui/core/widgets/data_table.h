@@ -7,6 +7,8 @@
 // shared in proportion. If width is short, the widest texts are cut first, and numbers, times and pills
 // never. A delegate that paints more than the text must implement sizeHint().
 
+#include "ui/core/models/column_id.h"
+
 #include <QDeadlineTimer>
 #include <QSet>
 #include <QTableView>
@@ -24,7 +26,7 @@ public:
     /// Sets the model. Call it once. With `sortable`, clicking a header sorts.
     void setUp(QAbstractItemModel* model, bool sortable);
     /// Gives all spare width to this column.
-    void setStretchColumn(int column) { stretchColumn_ = column; }
+    void setStretchColumn(ColumnId column) { stretchColumn_ = columnIndex(column); }
     /// The table as RFC 4180 CSV with a header line, sorted and filtered as displayed.
     QByteArray csv() const;
     /// The model's current row, or -1 if there is none.
@@ -65,7 +67,7 @@ private:
     QString name_;
     std::vector<Column> columns_;
     int savedColumns_ = 0; ///< The columns that existed at setUp(). Later ones are not saved.
-    int stretchColumn_ = -1;
+    int stretchColumn_ = noColumn;
     QSet<std::size_t> measured_; ///< Hashes of the texts that `columns_` accounts for.
     bool distributingWidth_ = false;
     bool headerPressed_ = false; ///< The user is pressing or dragging the header.

@@ -1,5 +1,6 @@
 #include "ui/core/widgets/filter_bar.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/style/theme.h"
 
 #include <QAbstractItemView>
@@ -48,7 +49,8 @@ void FilterEdit::keyPressEvent(QKeyEvent* event) {
         if (!list || !list->isVisible() || !parentWidget()->isAncestorOf(list) ||
             list->window() != window() || !(list->focusPolicy() & Qt::TabFocus))
             continue;
-        if (!list->selectionModel()->hasSelection()) list->setCurrentIndex(list->model()->index(0, 0));
+        if (!list->selectionModel()->hasSelection())
+            list->setCurrentIndex(list->model()->index(0, firstColumn));
         return list->setFocus(Qt::TabFocusReason);
     }
     QLineEdit::keyPressEvent(event);

@@ -12,21 +12,28 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// As QSortFilterProxyModel::setFilterKeyColumn() takes it.
+constexpr int filterByAnyColumn = -1;
+
+} // namespace
+
 TableCard::TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
                      QWidget* parent)
     : Card(parent), model_(std::move(columns)) {
     sortProxy_.setSourceModel(&model_);
     sortProxy_.setSortRole(LinesModel::sortRole);
-    sortProxy_.setFilterKeyColumn(-1);
+    sortProxy_.setFilterKeyColumn(filterByAnyColumn);
     sortProxy_.setFilterCaseSensitivity(Qt::CaseInsensitive);
     sortProxy_.setSortCaseSensitivity(Qt::CaseInsensitive);
-    setUp(name, title, sortProxy_, 0);
+    setUp(name, title, sortProxy_, firstColumn);
 }
 
-TableCard::TableCard(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn,
-                     QWidget* parent)
+TableCard::TableCard(const QString& name, const QString& title, QAbstractItemModel& model,
+                     ColumnId sortColumn, QWidget* parent)
     : Card(parent), model_({}) {
-    setUp(name, title, model, sortColumn);
+    setUp(name, title, model, columnIndex(sortColumn));
 }
 
 void TableCard::setUp(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn) {
@@ -40,7 +47,7 @@ void TableCard::setUp(const QString& name, const QString& title, QAbstractItemMo
     table_->setUp(&model, true);
     // The default order need not be alphabetical, so hide the sort indicator until the user sorts.
     QHeaderView* header = table_->horizontalHeader();
-    header->setSortIndicatorShown(header->sortIndicatorSection() != 0 ||
+    header->setSortIndicatorShown(header->sortIndicatorSection() != firstColumn ||
                                   header->sortIndicatorOrder() != Qt::AscendingOrder);
     connect(header, &QHeaderView::sortIndicatorChanged, header,
             [header] { header->setSortIndicatorShown(true); });
@@ -56,9 +63,9 @@ void TableCard::setUp(const QString& name, const QString& title, QAbstractItemMo
     showTableOrPlaceholder();
 }
 
-void TableCard::onActivated(std::function<void(const QString& key)> run) {
+void TableCard::onActivated(std::function<void(const RowKey& key)> run) {
     connect(table_, &DataTable::rowActivated, this,
-            [run = std::move(run)](const QModelIndex& at) { run(at.data(LinesModel::keyRole).toString()); });
+            [run = std::move(run)](const QModelIndex& at) { run(rowKeyAt(at)); });
 }
 
 void TableCard::showTitle() {
@@ -78,14 +85,15 @@ void TableCard::showTableOrPlaceholder() {
     stack_->setCurrentWidget(noMatches_);
 }
 
-void TableCard::setFilter(QLineEdit* field, int column) {
+void TableCard::setFilter(QLineEdit* field, std::optional<ColumnId> column) {
     filterField_ = field;
-    sortProxy_.setFilterKeyColumn(column);
+    sortProxy_.setFilterKeyColumn(column ? columnIndex(*column) : filterByAnyColumn);
     connect(field, &QLineEdit::textChanged, this, &TableCard::filter);
 }
 
 void TableCard::ensureSelection() {
-    if (!table_->selectionModel()->hasSelection()) table_->setCurrentIndex(table_->model()->index(0, 0));
+    if (!table_->selectionModel()->hasSelection())
+        table_->setCurrentIndex(table_->model()->index(0, firstColumn));
 }
 
 void TableCard::set(std::vector<Line> lines) {
@@ -98,13 +106,17 @@ void TableCard::filter(const QString& text) {
     showTableOrPlaceholder();
 }
 
-QString TableCard::key() const {
-    return table_->selectionModel()->selectedRows().value(0).data(LinesModel::keyRole).toString();
+RowKey TableCard::key() const {
+    return rowKeyAt(table_->selectionModel()->selectedRows().value(0));
 }
 
-void TableCard::select(const QString& key) {
-    table_->setCurrentIndex(
-        sortProxy_.match(sortProxy_.index(0, 0), LinesModel::keyRole, key, 1, Qt::MatchExactly).value(0));
+void TableCard::select(const RowKey& key) {
+    for (int row = 0; row < sortProxy_.rowCount(); ++row) {
+        const QModelIndex index = sortProxy_.index(row, firstColumn);
+        if (rowKeyAt(index) == key) return table_->setCurrentIndex(index);
+    }
+
+    table_->setCurrentIndex({});
 }
 
 bool TableCard::isAtEnd() const {

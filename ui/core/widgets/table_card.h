@@ -20,7 +20,7 @@ public:
     TableCard(const QString& name, const QString& title, std::vector<LinesModel::Column> columns,
               QWidget* parent);
     /// Shows a model that sorts and filters itself, so set() and the filters do not apply.
-    TableCard(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn,
+    TableCard(const QString& name, const QString& title, QAbstractItemModel& model, ColumnId sortColumn,
               QWidget* parent);
 
     /// Shows the title above the table.
@@ -29,18 +29,18 @@ public:
     void set(std::vector<Line> lines);
     /// Shows only the rows that contain the field's text in `column`, or by default in any cell. If that
     /// hides all rows, the card says so instead of showing empty().
-    void setFilter(QLineEdit* field, int column = -1);
+    void setFilter(QLineEdit* field, std::optional<ColumnId> column = {});
     /// The same without a field.
     void filter(const QString& text);
     /// The number of lines, including those that the filter hides.
     int count() const { return model_.rowCount(); }
-    /// The key of the selected row, or an empty string.
-    QString key() const;
-    void select(const QString& key);
+    /// The key of the selected row, or an empty key.
+    RowKey key() const;
+    void select(const RowKey& key);
     /// Selects the first row if none is selected.
     void ensureSelection();
     /// Calls `run` on Enter or a double click.
-    void onActivated(std::function<void(const QString& key)> run);
+    void onActivated(std::function<void(const RowKey& key)> run);
     /// Whether the table is scrolled to the end.
     bool isAtEnd() const;
     DataTable& table() { return *table_; }

@@ -53,7 +53,10 @@ void BrokersPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
     filter_->clear();
     refresh();
-    list_->select(path.front());
+
+    bool isNumber = false;
+    const int id = path.front().toInt(&isNumber);
+    list_->select(isNumber ? RowKey(id) : RowKey());
 }
 
 void BrokersPage::showEvent(QShowEvent* event) {
@@ -82,12 +85,12 @@ void BrokersPage::refreshButtons() {
 }
 
 std::optional<api::NodeRef> BrokersPage::selectedNode() const {
-    bool isNumber = false;
-    const std::int32_t id = list_->key().toInt(&isNumber);
-    if (isNumber && cluster_.bridge().brokers().contains({id}))
-        return api::NodeRef{api::NodeKind::broker, id};
-    if (isNumber && cluster_.bridge().controllers().contains({id}))
-        return api::NodeRef{api::NodeKind::controller, id};
+    const std::optional<qint64> selected = list_->key().number();
+    if (!selected) return std::nullopt;
+
+    const auto id = static_cast<std::int32_t>(*selected);
+    if (cluster_.bridge().brokers().contains({id})) return api::NodeRef{api::NodeKind::broker, id};
+    if (cluster_.bridge().controllers().contains({id})) return api::NodeRef{api::NodeKind::controller, id};
     return std::nullopt;
 }
 

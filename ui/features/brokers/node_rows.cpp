@@ -45,12 +45,14 @@ LineCell nodeStateCell(const api::RowStore& rows, const Row& node) {
 template <typename Row>
 Line nodeLine(const api::RowStore& rows, const Row& node, const QString& role) {
     const QString address = node.address.empty() ? QString(format::none) : qt(node.address);
-    return {format::id(node.id),
-            {idCell(node.id),
-             {role, {}, role},
-             {node.az.empty() ? QString(format::none) : qt(node.az), {}, qt(node.az)},
-             nodeStateCell(rows, node),
-             {address, {}, address}}};
+
+    Line line(node.id);
+    line[NodeColumn::id] = idCell(node.id);
+    line[NodeColumn::role] = {role, {}, role};
+    line[NodeColumn::az] = {node.az.empty() ? QString(format::none) : qt(node.az), {}, qt(node.az)};
+    line[NodeColumn::state] = nodeStateCell(rows, node);
+    line[NodeColumn::address] = {address, {}, address};
+    return line;
 }
 
 Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
@@ -72,32 +74,45 @@ Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
     const QString disk = broker.disk_size > 0
                              ? NodeRows::tr("%1 of %2 used").arg(used, format::bytes(broker.disk_size))
                              : NodeRows::tr("The broker does not report the size of its disk.");
-    line.cells.insert(line.cells.end(), {countCell(broker.leaders),
-                                         countCell(broker.replicas),
-                                         {used, qint64{broker.disk_used}, disk},
-                                         rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate),
-                                         rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate)});
+
+    line[NodeColumn::leaders] = countCell(broker.leaders);
+    line[NodeColumn::replicas] = countCell(broker.replicas);
+    line[NodeColumn::disk] = {used, qint64{broker.disk_used}, disk};
+    line[NodeColumn::bytesIn] = rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate);
+    line[NodeColumn::bytesOut] = rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate);
     return line;
 }
 
 } // namespace
 
 std::vector<LinesModel::Column> nodeColumns() {
-    return {{NodeRows::tr("ID"), true},       {NodeRows::tr("Role")},       {NodeRows::tr("AZ")},
-            {NodeRows::tr("State")},          {NodeRows::tr("Address")},    {NodeRows::tr("Leaders"), true},
-            {NodeRows::tr("Replicas"), true}, {NodeRows::tr("Disk"), true}, {NodeRows::tr("In"), true},
-            {NodeRows::tr("Out"), true}};
+    return {{NodeColumn::id, NodeRows::tr("ID"), true},
+            {NodeColumn::role, NodeRows::tr("Role")},
+            {NodeColumn::az, NodeRows::tr("AZ")},
+            {NodeColumn::state, NodeRows::tr("State")},
+            {NodeColumn::address, NodeRows::tr("Address")},
+            {NodeColumn::leaders, NodeRows::tr("Leaders"), true},
+            {NodeColumn::replicas, NodeRows::tr("Replicas"), true},
+            {NodeColumn::disk, NodeRows::tr("Disk"), true},
+            {NodeColumn::bytesIn, NodeRows::tr("In"), true},
+            {NodeColumn::bytesOut, NodeRows::tr("Out"), true}};
 }
 
 std::vector<Line> nodeLines(const api::RowStore& rows) {
     std::vector<Line> lines;
     for (const auto& [key, broker] : shownBrokers(rows)) lines.push_back(brokerLine(rows, broker));
-    const std::size_t columns = nodeColumns().size();
+
     for (const auto& [key, controller] : rows.controllers) {
         if (rows.brokers.contains({key.id})) continue; // A node with both roles has one line.
         const QString role =
             controller.active ? NodeRows::tr("active controller") : NodeRows::tr("controller");
-        lines.emplace_back(nodeLine(rows, controller, role)).cells.resize(columns, countCell({}));
+
+        Line line = nodeLine(rows, controller, role);
+        for (const NodeColumn brokerOnly : {NodeColumn::leaders, NodeColumn::replicas, NodeColumn::disk,
+                                            NodeColumn::bytesIn, NodeColumn::bytesOut}) {
+            line[brokerOnly] = countCell({});
+        }
+        lines.push_back(std::move(line));
     }
     return lines;
 }

@@ -6,6 +6,8 @@
 
 namespace ui {
 
+enum class NodeColumn { id, role, az, state, address, leaders, replicas, disk, bytesIn, bytesOut };
+
 std::vector<LinesModel::Column> nodeColumns();
 /// One line for each broker and controller. Its key is the node ID, which is unique across both.
 std::vector<Line> nodeLines(const api::RowStore& rows);

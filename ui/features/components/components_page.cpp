@@ -11,6 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ComponentColumn { component, program, licence, state, size, memory, restarts };
+
 QString componentProblem(const ComponentStatus& component) {
     if (!component.process.is_set()) return qt(*component.error);
     return *component.process->state == "RUNNING" ? QString() : qt(*component.process->last_error);
@@ -27,14 +29,18 @@ Line componentLine(const ComponentStatus& it, const api::ServiceStatus& service)
                                       : isInstalling(it)  ? colors.info
                                       : process || serves ? colors.ok
                                                           : colors.neutral;
-    return {qt(*it.name),
-            {{qt(*it.name)},
-             {qt(*it.program) + u' ' + qt(*it.version)},
-             {qt(*it.licence), {}, qt(*it.licence)},
-             pillCell(serves ? ComponentMonitor::tr("Running") : stateText(it), state, problem),
-             {format::bytes(*it.installed_bytes), qint64(*it.installed_bytes)},
-             {memory > 0 ? format::bytes(memory) : QString(format::none), memory},
-             countCell(process ? *process->restarts : -1, qt(*it.process->last_error))}};
+
+    Line line(qt(*it.name));
+    line[ComponentColumn::component] = {qt(*it.name)};
+    line[ComponentColumn::program] = {qt(*it.program) + u' ' + qt(*it.version)};
+    line[ComponentColumn::licence] = {qt(*it.licence), {}, qt(*it.licence)};
+    line[ComponentColumn::state] =
+        pillCell(serves ? ComponentMonitor::tr("Running") : stateText(it), state, problem);
+    line[ComponentColumn::size] = {format::bytes(*it.installed_bytes), qint64(*it.installed_bytes)};
+    line[ComponentColumn::memory] = {memory > 0 ? format::bytes(memory) : QString(format::none), memory};
+    line[ComponentColumn::restarts] =
+        countCell(process ? *process->restarts : -1, qt(*it.process->last_error));
+    return line;
 }
 
 } // namespace
@@ -55,21 +61,21 @@ void addComponentPanes(PaneRegistry& registry, AccountLink& account) {
 ComponentsPage::ComponentsPage(AccountLink& account, ClusterContext* cluster, QWidget* parent)
     : Page(parent), account_(account), cluster_(cluster), monitor_(ComponentMonitor::of(account)) {
     showLog_ = makeButton(tr("Show log"), "showComponentLog", this, [this] {
-        cluster_->go(u"logs"_s, {u"component"_s, list_->key()});
+        cluster_->go(u"logs"_s, {u"component"_s, list_->key().name()});
         window()->close();
     });
     remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
     install_ = makePrimaryButton(tr("Install…"), "installSelected", this,
-                                 [this] { promptInstall(account_, this, list_->key(), {}, {}); });
+                                 [this] { promptInstall(account_, this, list_->key().name(), {}, {}); });
     QVBoxLayout* column = beginTab(this, lineOf({}, {showLog_, remove_, install_}));
     list_ = new TableCard(u"components"_s, tr("Components"),
-                          {{tr("Component")},
-                           {tr("Program")},
-                           {tr("Licence")},
-                           {tr("State")},
-                           {tr("Size"), true},
-                           {tr("Memory"), true},
-                           {tr("Restarts"), true}},
+                          {{ComponentColumn::component, tr("Component")},
+                           {ComponentColumn::program, tr("Program")},
+                           {ComponentColumn::licence, tr("Licence")},
+                           {ComponentColumn::state, tr("State")},
+                           {ComponentColumn::size, tr("Size"), true},
+                           {ComponentColumn::memory, tr("Memory"), true},
+                           {ComponentColumn::restarts, tr("Restarts"), true}},
                           this);
     column->addWidget(list_, 1);
     column->addWidget(summary_ = makeNote({}, this));
@@ -111,7 +117,7 @@ void ComponentsPage::showList() {
 }
 
 void ComponentsPage::showSelected() {
-    const ComponentStatus* it = monitor_.find(list_->key());
+    const ComponentStatus* it = monitor_.find(list_->key().name());
     const bool installed = it && isInstalled(*it);
     const QString none = it ? QString() : tr("Select a component first.");
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
@@ -125,7 +131,7 @@ void ComponentsPage::showSelected() {
 }
 
 void ComponentsPage::confirmRemove() {
-    const QString name = list_->key();
+    const QString name = list_->key().name();
     const QString consequences = serviceText(name.toStdString()).componentRemoval;
     auto* dialog = new DialogFrame(
         tr("Remove %1?").arg(name),

@@ -2,6 +2,7 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "ui/core/editors/open_editors.h"
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -21,6 +22,12 @@
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+enum class ConfigChangeColumn { key, current, edited };
+
+} // namespace
 
 ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), resource_(std::move(owner)), model_(resource_.kind) {
@@ -249,7 +256,10 @@ void ConfigEditor::review() {
     auto* dialog =
         new DialogFrame(count == 1 ? tr("Save 1 change?") : tr("Save %1 changes?").arg(format::number(count)),
                         warning(), window());
-    auto* lines = new LinesModel({{tr("Key")}, {tr("Current")}, {tr("New")}}, dialog);
+    auto* lines = new LinesModel({{ConfigChangeColumn::key, tr("Key")},
+                                  {ConfigChangeColumn::current, tr("Current")},
+                                  {ConfigChangeColumn::edited, tr("New")}},
+                                 dialog);
     std::vector<Line> all;
     for (const auto& [name, value] : model_.changes()) {
         const api::ConfigEntry& it = *model_.entry(model_.find(name));
@@ -259,7 +269,12 @@ void ConfigEditor::review() {
         };
         LineCell then = cell(model_.effectiveValue(it));
         if (!value) then.text = tr("%1 (default)").arg(then.text);
-        all.push_back({qt(name), {{qt(name), {}, qt(it.documentation)}, cell(it.value), then}});
+
+        Line line(qt(name));
+        line[ConfigChangeColumn::key] = {qt(name), {}, qt(it.documentation)};
+        line[ConfigChangeColumn::current] = cell(it.value);
+        line[ConfigChangeColumn::edited] = then;
+        all.push_back(std::move(line));
     }
     lines->set(std::move(all));
     auto* table = new DataTable(QString(), dialog);
@@ -308,7 +323,7 @@ QString ConfigEditor::saveDisabledReason() const {
 void ConfigEditor::fillCategories() {
     std::set<int> used;
     for (int row = 0; row < model_.rowCount(); ++row)
-        used.insert(model_.index(row, 0).data(ConfigModel::categoryRole).toInt());
+        used.insert(model_.index(row, firstColumn).data(ConfigModel::categoryRole).toInt());
     std::vector<std::pair<int, QString>> wanted{{ConfigFilter::all, tr("All")},
                                                 {ConfigFilter::own, tr("Overrides")}};
     for (const int category : used)
@@ -322,7 +337,7 @@ void ConfigEditor::fillCategories() {
     }
     categories_->setCurrentRow(0);
     const int bar = categories_->style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, categories_);
-    categories_->setFixedWidth(categories_->sizeHintForColumn(0) + bar + 4);
+    categories_->setFixedWidth(categories_->sizeHintForColumn(firstColumn) + bar + 4);
     categories_->show();
 }
 

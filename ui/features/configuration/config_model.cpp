@@ -1,5 +1,6 @@
 #include "ui/features/configuration/config_model.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
@@ -42,7 +43,7 @@ void ConfigModel::setEntries(std::vector<api::ConfigEntry> entries) {
 }
 
 void ConfigModel::repaint() {
-    if (!entries_.empty()) emit dataChanged(index(0, 0), index(rowCount() - 1, columns - 1));
+    if (!entries_.empty()) emit dataChanged(index(0, firstColumn), index(rowCount() - 1, columns - 1));
 }
 
 void ConfigModel::discardChanges() {
@@ -100,7 +101,7 @@ void ConfigModel::change(const QModelIndex& index, std::optional<std::optional<s
     else
         changes_.erase(it.name);
     validationError_.clear();
-    emit dataChanged(this->index(index.row(), 0), this->index(index.row(), columns - 1));
+    emit dataChanged(this->index(index.row(), firstColumn), this->index(index.row(), columns - 1));
     emit changesChanged();
 }
 

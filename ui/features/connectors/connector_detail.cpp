@@ -22,6 +22,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ConnectorTaskColumn { task, health, reportedState, worker, az, records };
+
 bool canResume(const api::ConnectorStatus& connector) {
     return connector.state == "PAUSED" || connector.state == "STOPPED";
 }
@@ -60,12 +62,12 @@ void ConnectorDetail::buildTabs() {
         return beginTab(tab);
     };
     tasks_ = new TableCard(u"connectorTasks"_s, tr("Tasks"),
-                           {{tr("Task"), true},
-                            {tr("Health")},
-                            {tr("Reported state")},
-                            {tr("Worker")},
-                            {u"AZ"_s},
-                            {tr("Records"), true}},
+                           {{ConnectorTaskColumn::task, tr("Task"), true},
+                            {ConnectorTaskColumn::health, tr("Health")},
+                            {ConnectorTaskColumn::reportedState, tr("Reported state")},
+                            {ConnectorTaskColumn::worker, tr("Worker")},
+                            {ConnectorTaskColumn::az, u"AZ"_s},
+                            {ConnectorTaskColumn::records, tr("Records"), true}},
                            this);
     tasks_->empty().setCompact();
     tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
@@ -111,14 +113,16 @@ void ConnectorDetail::showTasks() {
     setOptionalText(notices_, notices.mid(0, 4).join(u'\n') + (notices.size() > 4 ? u" …"_s : QString()));
     notices_->setToolTip(notices.join(u'\n'));
     std::vector<Line> lines;
-    for (const api::ConnectorTask& task : connector_.tasks)
-        lines.push_back({format::id(task.id),
-                         {idCell(task.id),
-                          pillCell(displayName(task.health), stateColors(task.health)),
-                          {qt(task.state)},
-                          {qt(task.worker)},
-                          {qt(task.az)},
-                          countCell(task.records)}});
+    for (const api::ConnectorTask& task : connector_.tasks) {
+        Line line(task.id);
+        line[ConnectorTaskColumn::task] = idCell(task.id);
+        line[ConnectorTaskColumn::health] = pillCell(displayName(task.health), stateColors(task.health));
+        line[ConnectorTaskColumn::reportedState] = {qt(task.state)};
+        line[ConnectorTaskColumn::worker] = {qt(task.worker)};
+        line[ConnectorTaskColumn::az] = {qt(task.az)};
+        line[ConnectorTaskColumn::records] = countCell(task.records);
+        lines.push_back(std::move(line));
+    }
     tasks_->set(std::move(lines));
 }
 
@@ -143,11 +147,12 @@ void ConnectorDetail::fillMenu(QMenu& menu) {
                        [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
     if (!it.arn.empty())
         menu.addAction(tr("Copy ARN"), this, [it] { QGuiApplication::clipboard()->setText(qt(it.arn)); });
-    if (const QString task = tasks_->key(); !task.isEmpty())
-        addChange(tr("Restart task %1").arg(task), [this, it, task] {
-            submitOrShowError(cluster_, api::ControlConnector{it.ref, Action::restart, task.toInt()}, banner_,
-                              [this] { emit changed(); });
-        });
+    if (const std::optional<qint64> selected = tasks_->key().number())
+        addChange(tr("Restart task %1").arg(*selected),
+                  [this, it, task = static_cast<std::int32_t>(*selected)] {
+                      submitOrShowError(cluster_, api::ControlConnector{it.ref, Action::restart, task},
+                                        banner_, [this] { emit changed(); });
+                  });
     if (it.arn.empty()) addChange(tr("Stop"), [this, it] { control(it, Action::stop); });
     menu.addSeparator();
     addChange(tr("Delete…"), [this, it] {

@@ -14,24 +14,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString connectorRowKey(const api::ConnectorRef& ref) {
-    return qt(ref.group + '\n' + ref.name);
-}
+enum class ConnectorColumn { name, health, type, topics, tasks, rate, lag };
 
 Line connectorRow(const api::ConnectorStatus& it) {
     const qint64 running =
         std::ranges::count(it.tasks, api::ConnectorHealth::running, &api::ConnectorTask::health);
     const QString topics = toStringList(it.topics).join(u", "_s);
-    return {connectorRowKey(it.ref),
-            {{qt(it.ref.name), {}, qt(it.arn)},
-             pillCell(displayName(it.health), stateColors(it.health),
-                      it.failure ? qt(it.failure->cause) : QString()),
-             {displayName(it.type), {}, qt(it.connector_class)},
-             {topics, {}, topics},
-             {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running},
-             {it.records_rate ? format::recordRate(*it.records_rate) : QString(format::none),
-              it.records_rate.value_or(-1)},
-             countCell(it.lag)}};
+
+    Line line(RowKey::of(it.ref));
+    line[ConnectorColumn::name] = {qt(it.ref.name), {}, qt(it.arn)};
+    line[ConnectorColumn::health] = pillCell(displayName(it.health), stateColors(it.health),
+                                             it.failure ? qt(it.failure->cause) : QString());
+    line[ConnectorColumn::type] = {displayName(it.type), {}, qt(it.connector_class)};
+    line[ConnectorColumn::topics] = {topics, {}, topics};
+    line[ConnectorColumn::tasks] = {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running};
+    line[ConnectorColumn::rate] = {it.records_rate ? format::recordRate(*it.records_rate)
+                                                   : QString(format::none),
+                                   it.records_rate.value_or(-1)};
+    line[ConnectorColumn::lag] = countCell(it.lag);
+    return line;
 }
 
 } // namespace
@@ -48,13 +49,13 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
     column->addWidget(content_ = new QWidget(this), 1);
     filter_ = new FilterEdit(tr("Filter connectors"), this);
     table_ = new TableCard(u"connectorList"_s, tr("Connectors"),
-                           {{tr("Name")},
-                            {tr("Health")},
-                            {tr("Type")},
-                            {tr("Topics")},
-                            {tr("Tasks"), true},
-                            {tr("Rate"), true},
-                            {tr("Lag"), true}},
+                           {{ConnectorColumn::name, tr("Name")},
+                            {ConnectorColumn::health, tr("Health")},
+                            {ConnectorColumn::type, tr("Type")},
+                            {ConnectorColumn::topics, tr("Topics")},
+                            {ConnectorColumn::tasks, tr("Tasks"), true},
+                            {ConnectorColumn::rate, tr("Rate"), true},
+                            {ConnectorColumn::lag, tr("Lag"), true}},
                            this);
     table_->setFilter(filter_);
     detail_ = new ConnectorDetail(cluster, this);
@@ -106,7 +107,7 @@ void ConnectorsTab::showConnectors() {
         const auto failing = std::ranges::find_if(connectors_, isFailing, &api::ConnectorStatus::health);
         selected_ = (failing == connectors_.end() ? connectors_.front() : *failing).ref;
     }
-    if (table_->key() != connectorRowKey(selected_)) table_->select(connectorRowKey(selected_));
+    if (table_->key() != RowKey::of(selected_)) table_->select(RowKey::of(selected_));
     table_->ensureSelection();
     shownKey_ = table_->key();
     showSelected();
@@ -114,9 +115,9 @@ void ConnectorsTab::showConnectors() {
 }
 
 void ConnectorsTab::showSelected() {
-    const QString key = table_->key();
+    const RowKey key = table_->key();
     const auto found =
-        std::ranges::find_if(connectors_, [&](const auto& it) { return connectorRowKey(it.ref) == key; });
+        std::ranges::find_if(connectors_, [&](const auto& it) { return RowKey::of(it.ref) == key; });
     if (found == connectors_.end()) return detail_->hide();
     detail_->setConnector(*found);
     detail_->show();

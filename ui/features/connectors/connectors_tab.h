@@ -34,7 +34,7 @@ private:
     api::ConnectRow row_;
     std::vector<api::ConnectorStatus> connectors_;
     api::ConnectorRef selected_;
-    QString shownKey_; ///< The row in `detail_`.
+    RowKey shownKey_; ///< The row in `detail_`.
     Poller* poller_;
     Banner* problem_;
     EmptyState* empty_;

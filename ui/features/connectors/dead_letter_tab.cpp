@@ -16,6 +16,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class DeadLetterColumn { time, originalRecord, value, error };
+
+struct DeadLetterKey {
+    std::int32_t partition = 0;
+    std::int64_t offset = 0;
+    std::strong_ordering operator<=>(const DeadLetterKey&) const = default;
+};
+
 Line deadLetterLine(const api::Record& record) {
     const auto header = [&](const std::string& name) {
         const auto found = std::ranges::find(record.headers, "__connect.errors." + name, &api::Header::key);
@@ -24,11 +32,15 @@ Line deadLetterLine(const api::Record& record) {
     const api::FailedRecord origin{header("topic").toStdString(), header("partition").toInt(),
                                    header("offset").toLongLong()};
     const QString error = header("exception.message");
-    return {u"%1/%2"_s.arg(record.partition).arg(record.offset),
-            {{format::dateTime(record.timestamp_ms), -static_cast<double>(record.timestamp_ms)},
-             {origin.topic.empty() ? QString(format::none) : recordPlace(origin)},
-             {record.value ? cellText(record.value->bytes(), 60) : u"null"_s},
-             {error, {}, error}}};
+
+    Line line(RowKey::of(DeadLetterKey{record.partition, record.offset}));
+    line[DeadLetterColumn::time] = {format::dateTime(record.timestamp_ms),
+                                    -static_cast<double>(record.timestamp_ms)};
+    line[DeadLetterColumn::originalRecord] = {origin.topic.empty() ? QString(format::none)
+                                                                   : recordPlace(origin)};
+    line[DeadLetterColumn::value] = {record.value ? cellText(record.value->bytes(), 60) : u"null"_s};
+    line[DeadLetterColumn::error] = {error, {}, error};
+    return line;
 }
 
 } // namespace
@@ -67,11 +79,18 @@ DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget
     openTopic_ =
         makeLinkButton(tr("Open the topic"), "openDeadLetterTopic", this, [openRecords] { openRecords({}); });
     table_ = new TableCard(u"deadLetters"_s, tr("Dead letter queue"),
-                           {{tr("Time")}, {tr("Original record")}, {tr("Value")}, {tr("Error")}}, this);
+                           {{DeadLetterColumn::time, tr("Time")},
+                            {DeadLetterColumn::originalRecord, tr("Original record")},
+                            {DeadLetterColumn::value, tr("Value")},
+                            {DeadLetterColumn::error, tr("Error")}},
+                           this);
     table_->empty().setCompact();
     beginTab(this, lineOf({summary_}, {openTopic_}))->addWidget(table_, 1);
-    connect(&table_->table(), &DataTable::rowActivated, this,
-            [this, openRecords] { openRecords(table_->key().split(u'/')); });
+    connect(&table_->table(), &DataTable::rowActivated, this, [this, openRecords] {
+        const auto record = table_->key().as<DeadLetterKey>();
+        openRecords(record ? QStringList{format::id(record->partition), format::id(record->offset)}
+                           : QStringList());
+    });
     connect(&table_->empty(), &EmptyState::triggered, this,
             [this] { promptDeadLetterQueue(cluster_, this, connector_); });
 }

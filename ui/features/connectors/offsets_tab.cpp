@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ConnectorOffsetColumn { partition, committedOffset };
+
 /// A sink's next record, or nullopt for the offset of a source.
 std::optional<api::FailedRecord> sinkPosition(const api::ConnectorOffset& offset) {
     const auto partition = base::parse_object(offset.partition);
@@ -34,11 +36,19 @@ api::ConnectorOffset sinkOffset(const api::FailedRecord& place, qint64 offset) {
 Line connectorOffsetLine(const api::ConnectorOffset& it) {
     const QString partition = qt(it.partition);
     const auto sink = sinkPosition(it);
-    if (!sink) return {partition, {{partition, {}, partition}, {qt(it.offset), {}, qt(it.offset)}}};
+
+    Line line(partition);
+    if (!sink) {
+        line[ConnectorOffsetColumn::partition] = {partition, {}, partition};
+        line[ConnectorOffsetColumn::committedOffset] = {qt(it.offset), {}, qt(it.offset)};
+        return line;
+    }
+
     const QString number = format::id(sink->partition);
-    return {partition,
-            {{qt(sink->topic) + u'-' + number, QString(qt(sink->topic) + number.rightJustified(10))},
-             idCell(sink->offset)}};
+    line[ConnectorOffsetColumn::partition] = {qt(sink->topic) + u'-' + number,
+                                              QString(qt(sink->topic) + number.rightJustified(10))};
+    line[ConnectorOffsetColumn::committedOffset] = idCell(sink->offset);
+    return line;
 }
 
 std::optional<api::ConnectorOffset> editedOffset(const api::ConnectorOffset& before, const QString& text) {
@@ -77,7 +87,9 @@ OffsetsTab::OffsetsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     edit_ = makeLinkButton(tr("Edit offset…"), "editConnectorOffset", this, [this] { edit(); });
     reset_ = makeLinkButton(tr("Reset offsets…"), "resetConnectorOffsets", this, [this] { confirmReset(); });
     table_ = new TableCard(u"connectorOffsets"_s, tr("Offsets"),
-                           {{tr("Partition")}, {tr("Committed offset")}}, this);
+                           {{ConnectorOffsetColumn::partition, tr("Partition")},
+                            {ConnectorOffsetColumn::committedOffset, tr("Committed offset")}},
+                           this);
     table_->empty().setCompact();
     beginTab(this, lineOf({edit_, reset_}, {}))->addWidget(table_, 1);
     connect(table_, &TableCard::selectionChanged, this, &OffsetsTab::updateButtons);
@@ -116,14 +128,15 @@ void OffsetsTab::updateButtons() {
 
 void OffsetsTab::edit() {
     const auto found =
-        std::ranges::find(offsets_, table_->key().toStdString(), &api::ConnectorOffset::partition);
+        std::ranges::find(offsets_, table_->key().name().toStdString(), &api::ConnectorOffset::partition);
     if (found == offsets_.end()) return;
     const Line line = connectorOffsetLine(*found);
     const QString effect = tr("The connector stops, and then continues from the new offset of %1. It may "
                               "repeat or skip records.")
-                               .arg(line.cells[0].text);
+                               .arg(line[ConnectorOffsetColumn::partition].text);
     auto* dialog = new DialogFrame(tr("Edit offset"), effect, this);
-    QLineEdit* field = dialog->form().addLine(tr("Offset"), line.cells[1].text);
+    QLineEdit* field =
+        dialog->form().addLine(tr("Offset"), line[ConnectorOffsetColumn::committedOffset].text);
     field->setObjectName(u"newConnectorOffset"_s);
     dialog->form().addRule(field, [field, before = *found] {
         if (editedOffset(before, field->text())) return QString();

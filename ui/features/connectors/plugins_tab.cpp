@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class PluginColumn { plugin, state, version, publisher, testedWith };
+
 QString pluginPublisher(api::PluginPackage::Origin origin) {
     switch (origin) {
     case api::PluginPackage::Origin::apache_kafka:
@@ -40,14 +42,16 @@ Line pluginLine(const api::PluginPackage& it, int position) {
     const QString tested = it.origin == api::PluginPackage::Origin::user ? QString(format::none)
                            : it.tested_with.empty() ? PluginsTab::tr("Only loaded and validated")
                                                     : qt(it.tested_with);
-    return {qt(it.name),
-            {{qt(it.title), position},
-             pillCell(state, it.state == State::installed    ? c.ok
-                             : it.state == State::installing ? c.info
-                                                             : c.neutral),
-             {qt(it.version)},
-             {pluginPublisher(it.origin)},
-             {tested, {}, tested}}};
+
+    Line line(qt(it.name));
+    line[PluginColumn::plugin] = {qt(it.title), position};
+    line[PluginColumn::state] = pillCell(state, it.state == State::installed    ? c.ok
+                                                : it.state == State::installing ? c.info
+                                                                                : c.neutral);
+    line[PluginColumn::version] = {qt(it.version)};
+    line[PluginColumn::publisher] = {pluginPublisher(it.origin)};
+    line[PluginColumn::testedWith] = {tested, {}, tested};
+    return line;
 }
 
 } // namespace
@@ -58,9 +62,13 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     filter_->setObjectName(u"pluginFilter"_s);
     QPushButton* add =
         makeButton(tr("Add from a file or Maven…"), "addPlugin", this, [this] { install({}); });
-    table_ = new TableCard(
-        u"plugins"_s, tr("Plugins"),
-        {{tr("Plugin")}, {tr("State")}, {tr("Version")}, {tr("Publisher")}, {tr("Tested with")}}, this);
+    table_ = new TableCard(u"plugins"_s, tr("Plugins"),
+                           {{PluginColumn::plugin, tr("Plugin")},
+                            {PluginColumn::state, tr("State")},
+                            {PluginColumn::version, tr("Version")},
+                            {PluginColumn::publisher, tr("Publisher")},
+                            {PluginColumn::testedWith, tr("Tested with")}},
+                           this);
     buildDetail();
     QVBoxLayout* column = beginTab(this, filterBar(filter_, {}, {add}));
     column->addWidget(table_, 1);
@@ -91,7 +99,8 @@ void PluginsTab::buildDetail() {
 }
 
 api::PluginPackage PluginsTab::selected() const {
-    const auto found = std::ranges::find(packages_, table_->key().toStdString(), &api::PluginPackage::name);
+    const auto found =
+        std::ranges::find(packages_, table_->key().name().toStdString(), &api::PluginPackage::name);
     return found == packages_.end() ? api::PluginPackage() : *found;
 }
 

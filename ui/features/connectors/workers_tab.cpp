@@ -11,6 +11,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class WorkerColumn { group, worker, az, state, memory, cpu, restarts, pid };
+
+struct WorkerRowKey {
+    std::string group;
+    std::size_t index = 0;
+    std::strong_ordering operator<=>(const WorkerRowKey&) const = default;
+};
+
 QString workerStateName(api::WorkerStatus::State state) {
     switch (state) {
     case api::WorkerStatus::State::starting:
@@ -27,26 +35,27 @@ QString workerStateName(api::WorkerStatus::State state) {
     return WorkersTab::tr("Stopping");
 }
 
-/// The key starts with the group's name and a slash.
 Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
     const api::WorkerStatus& it = group.workers[index];
     const style::Colors& c = style::colors();
     const bool isDown =
         it.state == api::WorkerStatus::State::backing_off || it.state == api::WorkerStatus::State::az_down;
-    return {qt(group.name) + u'/' + QString::number(index),
-            {{group.name.empty() ? WorkersTab::tr("Default") : qt(group.name), qt(group.name),
-              qt(group.connector_arn)},
-             {qt(it.id), {}, qt(it.url)},
-             {qt(it.az)},
-             pillCell(workerStateName(it.state),
-                      isDown                                          ? c.bad
-                      : it.state == api::WorkerStatus::State::running ? c.ok
-                                                                      : c.info,
-                      qt(it.problem)),
-             {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
-             {format::percent(it.cpu_cores), it.cpu_cores},
-             countCell(it.restarts),
-             idCell(it.pid > 0 ? it.pid : -1)}};
+
+    Line line(RowKey::of(WorkerRowKey{group.name, index}));
+    line[WorkerColumn::group] = {group.name.empty() ? WorkersTab::tr("Default") : qt(group.name),
+                                 qt(group.name), qt(group.connector_arn)};
+    line[WorkerColumn::worker] = {qt(it.id), {}, qt(it.url)};
+    line[WorkerColumn::az] = {qt(it.az)};
+    line[WorkerColumn::state] = pillCell(workerStateName(it.state),
+                                         isDown                                          ? c.bad
+                                         : it.state == api::WorkerStatus::State::running ? c.ok
+                                                                                         : c.info,
+                                         qt(it.problem));
+    line[WorkerColumn::memory] = {format::bytes(it.memory_bytes), qint64{it.memory_bytes}};
+    line[WorkerColumn::cpu] = {format::percent(it.cpu_cores), it.cpu_cores};
+    line[WorkerColumn::restarts] = countCell(it.restarts);
+    line[WorkerColumn::pid] = idCell(it.pid > 0 ? it.pid : -1);
+    return line;
 }
 
 } // namespace
@@ -67,20 +76,22 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
         beginTab(this, lineOf({new QLabel(size_->accessibleName(), this), size_, scale_}, {}));
     column->addWidget(problems_ = makeNote("workerProblems", style::Tone::bad, this));
     table_ = new TableCard(u"workers"_s, tr("Workers"),
-                           {{tr("Group")},
-                            {tr("Worker")},
-                            {u"AZ"_s},
-                            {tr("State")},
-                            {tr("Memory"), true},
-                            {u"CPU"_s, true},
-                            {tr("Restarts"), true},
-                            {u"PID"_s, true}},
+                           {{WorkerColumn::group, tr("Group")},
+                            {WorkerColumn::worker, tr("Worker")},
+                            {WorkerColumn::az, u"AZ"_s},
+                            {WorkerColumn::state, tr("State")},
+                            {WorkerColumn::memory, tr("Memory"), true},
+                            {WorkerColumn::cpu, u"CPU"_s, true},
+                            {WorkerColumn::restarts, tr("Restarts"), true},
+                            {WorkerColumn::pid, u"PID"_s, true}},
                            this);
     column->addWidget(table_, 2);
     auto* log = new WorkerLogView(cluster, this);
     column->addWidget(log, 3);
-    connect(table_, &TableCard::selectionChanged, log,
-            [this, log] { log->setSource(table_->key().section(u'/', 0, 0).toStdString(), {}); });
+    connect(table_, &TableCard::selectionChanged, log, [this, log] {
+        const auto worker = table_->key().as<WorkerRowKey>();
+        log->setSource(worker ? worker->group : std::string(), {});
+    });
     connect(poller, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* listed = response.get_if<api::WorkerGroupsResponse>()) showGroups(listed->groups);
     });

@@ -14,6 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class AlarmColumn { state, alarm, condition, latest, since, actions };
+
 QString alarmValueText(const api::Alarm& alarm, double value, const api::Series& series) {
     const QString text = metricText(alarm.what.metric, value), name = seriesName(series);
     return name.isEmpty() ? text : text + u" · "_s + name;
@@ -62,12 +64,15 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
         column->addWidget(note);
     }
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(
-        list_ = new TableCard(
-            u"alarms"_s, tr("Alarms"),
-            {{tr("State")}, {tr("Alarm")}, {tr("Condition")}, {tr("Latest")}, {tr("Since")}, {tr("Actions")}},
-            this),
-        3);
+    column->addWidget(list_ = new TableCard(u"alarms"_s, tr("Alarms"),
+                                            {{AlarmColumn::state, tr("State")},
+                                             {AlarmColumn::alarm, tr("Alarm")},
+                                             {AlarmColumn::condition, tr("Condition")},
+                                             {AlarmColumn::latest, tr("Latest")},
+                                             {AlarmColumn::since, tr("Since")},
+                                             {AlarmColumn::actions, tr("Actions")}},
+                                            this),
+                      3);
     connect(&list_->table(), &DataTable::rowActivated, editButton_, &QPushButton::click);
     connect(&list_->table(), &DataTable::deleteRequested, removeButton_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
@@ -100,20 +105,22 @@ void AlarmsPage::refresh() {
                 ? LineCell{QString(format::none), 0}
                 : LineCell{format::relativeTime(it.since_ms, QDateTime::currentMSecsSinceEpoch()),
                            qint64{it.since_ms}, format::absoluteTime(it.since_ms)};
-        lines.push_back(
-            {qt(alarm.name),
-             {{qt(base::name_of_enum(metrics::state_words, it.state)),
-               QString::number(2 - static_cast<int>(it.state)) + qt(alarm.name),
-               {},
-               false,
-               it.state == api::AlarmState::alarm ? &c.bad
-               : it.state == api::AlarmState::ok  ? &c.ok
-                                                  : &c.neutral},
-              {qt(alarm.name), {}, qt(alarm.name)},
-              {conditionText(alarm), {}, conditionText(alarm)},
-              latestSampleCell(cluster_.bridge().cluster(), alarm, it),
-              since,
-              {fails ? qt(it.action_failure) : actions.join(u", "_s), {}, qt(it.action_failure), fails}}});
+
+        Line line(qt(alarm.name));
+        line[AlarmColumn::state] = {qt(base::name_of_enum(metrics::state_words, it.state)),
+                                    QString::number(2 - static_cast<int>(it.state)) + qt(alarm.name),
+                                    {},
+                                    false,
+                                    it.state == api::AlarmState::alarm ? &c.bad
+                                    : it.state == api::AlarmState::ok  ? &c.ok
+                                                                       : &c.neutral};
+        line[AlarmColumn::alarm] = {qt(alarm.name), {}, qt(alarm.name)};
+        line[AlarmColumn::condition] = {conditionText(alarm), {}, conditionText(alarm)};
+        line[AlarmColumn::latest] = latestSampleCell(cluster_.bridge().cluster(), alarm, it);
+        line[AlarmColumn::since] = since;
+        line[AlarmColumn::actions] = {
+            fails ? qt(it.action_failure) : actions.join(u", "_s), {}, qt(it.action_failure), fails};
+        lines.push_back(std::move(line));
     }
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
@@ -131,7 +138,7 @@ void AlarmsPage::refresh() {
 
 const api::Alarm* AlarmsPage::selected() const {
     const auto found =
-        std::ranges::find(monitoring_.settings.alarms, list_->key().toStdString(), &api::Alarm::name);
+        std::ranges::find(monitoring_.settings.alarms, list_->key().name().toStdString(), &api::Alarm::name);
     return found == monitoring_.settings.alarms.end() ? nullptr : &*found;
 }
 

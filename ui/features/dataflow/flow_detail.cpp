@@ -6,21 +6,31 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class NeighborColumn { direction, name, records, throughput, lag, errors };
+
+struct NeighborKey {
+    QString id;
+    bool isUpstream = false;
+    std::strong_ordering operator<=>(const NeighborKey&) const = default;
+};
+
 LineCell flowRateCell(std::optional<double> rate, QString (*text)(double)) {
     return {rate ? text(*rate) : QString(format::none), rate.value_or(-1)};
 }
 
-/// The key is a character for the direction, followed by the neighbor's ID.
 Line flowEdgeLine(const FlowNode& neighbor, const FlowEdge& edge, bool upstream) {
     const QString errors = edge.errors == 0 ? QString(format::none)
                                             : u"%1 × %2"_s.arg(format::number(edge.errors), edge.lastError);
-    return {(upstream ? u"<"_s : u">"_s) + neighbor.id,
-            {{upstream ? DataFlow::tr("Upstream") : DataFlow::tr("Downstream"), upstream ? 0 : 1},
-             {neighbor.name, {}, neighbor.caption},
-             flowRateCell(edge.recordsRate, format::recordRate),
-             flowRateCell(edge.bytesRate, format::byteRate),
-             countCell(edge.lag),
-             {errors, edge.errors, edge.lastError, edge.errors > 0}}};
+
+    Line line(RowKey::of(NeighborKey{neighbor.id, upstream}));
+    line[NeighborColumn::direction] = {upstream ? DataFlow::tr("Upstream") : DataFlow::tr("Downstream"),
+                                       upstream ? 0 : 1};
+    line[NeighborColumn::name] = {neighbor.name, {}, neighbor.caption};
+    line[NeighborColumn::records] = flowRateCell(edge.recordsRate, format::recordRate);
+    line[NeighborColumn::throughput] = flowRateCell(edge.bytesRate, format::byteRate);
+    line[NeighborColumn::lag] = countCell(edge.lag);
+    line[NeighborColumn::errors] = {errors, edge.errors, edge.lastError, edge.errors > 0};
+    return line;
 }
 
 } // namespace
@@ -29,20 +39,21 @@ FlowDetail::FlowDetail(QWidget* parent)
     : DetailPane(parent), problem_(makeNote({}, this, style::Text::strong, style::Tone::normal)),
       statement_(makeSummary(this, style::Text::mono)) {
     edges_ = new TableCard(u"flowEdges"_s, DataFlow::tr("Connected nodes"),
-                           {{DataFlow::tr("Direction")},
-                            {DataFlow::tr("Name")},
-                            {DataFlow::tr("Records"), true},
-                            {DataFlow::tr("Throughput"), true},
-                            {DataFlow::tr("Lag"), true},
-                            {DataFlow::tr("Errors")}},
+                           {{NeighborColumn::direction, DataFlow::tr("Direction")},
+                            {NeighborColumn::name, DataFlow::tr("Name")},
+                            {NeighborColumn::records, DataFlow::tr("Records"), true},
+                            {NeighborColumn::throughput, DataFlow::tr("Throughput"), true},
+                            {NeighborColumn::lag, DataFlow::tr("Lag"), true},
+                            {NeighborColumn::errors, DataFlow::tr("Errors")}},
                            this);
     edges_->empty().setCompact();
     edges_->empty().set(u"flow"_s, DataFlow::tr("No traffic in this time window"), {}, {});
     body()->addWidget(statement_);
     body()->addWidget(problem_);
     body()->addWidget(edges_, 1);
-    connect(&edges_->table(), &DataTable::rowActivated, this,
-            [this] { emit neighborActivated(edges_->key().mid(1)); });
+    connect(&edges_->table(), &DataTable::rowActivated, this, [this] {
+        if (const auto neighbor = edges_->key().as<NeighborKey>()) emit neighborActivated(neighbor->id);
+    });
 }
 
 void FlowDetail::setNode(const FlowGraph& graph, const FlowNode& node) {

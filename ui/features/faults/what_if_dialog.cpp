@@ -22,6 +22,12 @@ namespace ui {
 using namespace Qt::StringLiterals;
 using api::Outcome;
 
+namespace {
+
+enum class AffectedGroupColumn { group, members, afterwards };
+
+} // namespace
+
 void OutcomeModel::set(const api::WhatIf& prediction) {
     beginResetModel();
     rows_ = prediction.partitions;
@@ -78,7 +84,9 @@ void WhatIfDialog::show(ClusterContext& cluster, QWidget* parent) {
 
 WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidget* parent)
     : DialogFrame(tr("What if…"), {}, parent), cluster_(cluster),
-      groups_({{tr("Group")}, {tr("Members")}, {tr("Afterwards")}}) {
+      groups_({{AffectedGroupColumn::group, tr("Group")},
+               {AffectedGroupColumn::members, tr("Members")},
+               {AffectedGroupColumn::afterwards, tr("Afterwards")}}) {
     setObjectName(u"whatIf"_s);
     scenarioCombo_ = withName(form().add(tr("Failure to simulate"), new QComboBox), "whatIfChoice");
     body().addWidget(predictionView_ = new PredictionView(this));
@@ -122,7 +130,7 @@ QWidget* WhatIfDialog::buildTables() {
     groups->setAccessibleName(tr("Affected consumer groups"));
     groups->setUp(&groups_, false);
     connect(groups, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        cluster_.go(u"group"_s, {index.data(LinesModel::keyRole).toString()});
+        cluster_.go(u"group"_s, {rowKeyAt(index).name()});
         accept();
     });
     tabs_->addTab(table_, tr("Partitions"));
@@ -182,10 +190,12 @@ void WhatIfDialog::showGroups(const api::Loss& loss, const api::WhatIf& predicti
         members.removeDuplicates();
         const QString memberText = members.isEmpty() ? tr("none") : members.join(u", "_s);
         const QString text = outcomeText(outcome);
-        lines.push_back({qt(outcome.group),
-                         {{readableName(outcome.group), {}, qt(outcome.group)},
-                          {memberText, {}, memberText},
-                          {text, {}, text}}});
+
+        Line line(qt(outcome.group));
+        line[AffectedGroupColumn::group] = {readableName(outcome.group), {}, qt(outcome.group)};
+        line[AffectedGroupColumn::members] = {memberText, {}, memberText};
+        line[AffectedGroupColumn::afterwards] = {text, {}, text};
+        lines.push_back(std::move(line));
         names << (outcome.members > 0
                       ? tr("%1 (%2)").arg(readableName(outcome.group),
                                           memberCount(static_cast<std::size_t>(outcome.members)))

@@ -9,13 +9,22 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class TopicConsumerColumn { group, state, members, partitions, lag };
+
+} // namespace
+
 ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidget* parent)
     : QWidget(parent), cluster_(cluster), topic_(topic.toStdString()),
       poller_(new Poller(cluster, *this, [] { return api::DescribeGroups{}; })),
-      list_(new TableCard(
-          u"topic-consumers"_s, tr("Consumer groups"),
-          {{tr("Group")}, {tr("State")}, {tr("Members"), true}, {tr("Partitions"), true}, {tr("Lag"), true}},
-          this)),
+      list_(new TableCard(u"topic-consumers"_s, tr("Consumer groups"),
+                          {{TopicConsumerColumn::group, tr("Group")},
+                           {TopicConsumerColumn::state, tr("State")},
+                           {TopicConsumerColumn::members, tr("Members"), true},
+                           {TopicConsumerColumn::partitions, tr("Partitions"), true},
+                           {TopicConsumerColumn::lag, tr("Lag"), true}},
+                          this)),
       openButton_(makeButton(tr("Open group"), "openGroup", this, [this] { openGroup(); })) {
     QVBoxLayout* column = beginTab(this);
     column->addWidget(list_, 1);
@@ -40,15 +49,19 @@ void ConsumersTab::refresh() {
         for (const api::GroupOffset& committed : group.offsets)
             if (committed.topic == topic_) partitions.insert(committed.partition);
         if (partitions.empty()) continue;
-        lines.push_back(
-            {qt(group.id),
-             {{qt(group.id)},
-              pillCell(groupStateText(group.state), groupStateColors(group.state),
-                       groupStateHelp(group.state)),
-              countCell(std::ssize(members), tr("Members that are assigned partitions of this topic")),
-              countCell(std::ssize(partitions), tr("Partitions with a member or a committed offset")),
-              totalLagCell(api::lag_of(cluster_.bridge().rows(), group, topic_),
-                           tr("Records of this topic that the group has not consumed yet"))}});
+
+        Line line(qt(group.id));
+        line[TopicConsumerColumn::group] = {qt(group.id)};
+        line[TopicConsumerColumn::state] =
+            pillCell(groupStateText(group.state), groupStateColors(group.state), groupStateHelp(group.state));
+        line[TopicConsumerColumn::members] =
+            countCell(std::ssize(members), tr("Members that are assigned partitions of this topic"));
+        line[TopicConsumerColumn::partitions] =
+            countCell(std::ssize(partitions), tr("Partitions with a member or a committed offset"));
+        line[TopicConsumerColumn::lag] =
+            totalLagCell(api::lag_of(cluster_.bridge().rows(), group, topic_),
+                         tr("Records of this topic that the group has not consumed yet"));
+        lines.push_back(std::move(line));
     }
     if (lines.empty()) showEmptyState();
     list_->set(std::move(lines));
@@ -69,7 +82,7 @@ void ConsumersTab::showEmptyState() {
 }
 
 void ConsumersTab::openGroup() {
-    const QString group = list_->table().currentIndex().data(LinesModel::keyRole).toString();
+    const QString group = rowKeyAt(list_->table().currentIndex()).name();
     if (!group.isEmpty()) cluster_.go(u"group"_s, {group});
 }
 

@@ -125,8 +125,8 @@ void GroupPage::reset() {
     const api::Group* it = group();
     if (!it) return;
     auto* dialog = new ResetGroupDialog(cluster_, *it, window());
-    const QStringList selected = partitionsTab_->selectedPartitions();
-    if (partitionsTab_->isVisible() && !selected.isEmpty()) dialog->checkOnly(selected);
+    const std::vector<api::PartitionKey> selected = partitionsTab_->selectedPartitions();
+    if (partitionsTab_->isVisible() && !selected.empty()) dialog->checkOnly(selected);
     connect(dialog, &QDialog::accepted, poller_, &Poller::poll);
     openDialog(cluster_, dialog);
 }

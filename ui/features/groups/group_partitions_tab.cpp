@@ -14,6 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class GroupMemberColumn { client, host, az, assignment };
+enum class GroupPartitionColumn { topic, partition, committed, end, lag, timeLag, member };
+
 /// Limits one request, because each lookup reads a log.
 constexpr std::size_t max_time_lookups = 200;
 
@@ -28,15 +31,19 @@ QString nameOf(const api::Group& group, const api::GroupMember& member) {
 GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster) {
     members_ = new TableCard(u"group-members"_s, tr("Members"),
-                             {{tr("Client")}, {tr("Host")}, {tr("AZ")}, {tr("Assignment")}}, this);
+                             {{GroupMemberColumn::client, tr("Client")},
+                              {GroupMemberColumn::host, tr("Host")},
+                              {GroupMemberColumn::az, tr("AZ")},
+                              {GroupMemberColumn::assignment, tr("Assignment")}},
+                             this);
     partitions_ = new TableCard(u"group-partitions"_s, tr("Partitions"),
-                                {{tr("Topic")},
-                                 {tr("Partition"), true},
-                                 {tr("Committed"), true},
-                                 {tr("End"), true},
-                                 {tr("Lag"), true},
-                                 {tr("Time lag"), true},
-                                 {tr("Member")}},
+                                {{GroupPartitionColumn::topic, tr("Topic")},
+                                 {GroupPartitionColumn::partition, tr("Partition"), true},
+                                 {GroupPartitionColumn::committed, tr("Committed"), true},
+                                 {GroupPartitionColumn::end, tr("End"), true},
+                                 {GroupPartitionColumn::lag, tr("Lag"), true},
+                                 {GroupPartitionColumn::timeLag, tr("Time lag"), true},
+                                 {GroupPartitionColumn::member, tr("Member")}},
                                 this);
     for (TableCard* card : {members_, partitions_}) card->showTitle();
     partitions_->empty().offer(u"partition"_s, tr("No assignments or committed offsets"));
@@ -74,21 +81,24 @@ void GroupPartitionsTab::showMembers(const api::Group& group) {
         const QString why = az.empty()    ? tr("Unknown: client.rack is not set to an AZ name.")
                             : member.rack ? tr("From client.rack")
                                           : tr("Inferred from the client's address.");
-        lines.push_back({qt(member.id),
-                         {{nameOf(group, member), {}, id},
-                          {host, {}, {}},
-                          {az.empty() ? QString(format::none) : qt(az), {}, why},
-                          {all, {}, all}}});
+
+        Line line(qt(member.id));
+        line[GroupMemberColumn::client] = {nameOf(group, member), {}, id};
+        line[GroupMemberColumn::host] = {host};
+        line[GroupMemberColumn::az] = {az.empty() ? QString(format::none) : qt(az), {}, why};
+        line[GroupMemberColumn::assignment] = {all, {}, all};
+        lines.push_back(std::move(line));
     }
     std::sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.key < b.key; });
     members_->set(std::move(lines));
     members_->setVisible(!group.members.empty());
 }
 
-QStringList GroupPartitionsTab::selectedPartitions() const {
-    QStringList keys;
-    for (const QModelIndex& row : partitions_->table().selectionModel()->selectedRows())
-        keys << row.data(LinesModel::keyRole).toString();
+std::vector<api::PartitionKey> GroupPartitionsTab::selectedPartitions() const {
+    std::vector<api::PartitionKey> keys;
+    for (const QModelIndex& row : partitions_->table().selectionModel()->selectedRows()) {
+        if (const auto key = rowKeyAt(row).as<api::PartitionKey>()) keys.push_back(*key);
+    }
     return keys;
 }
 
@@ -118,16 +128,17 @@ void GroupPartitionsTab::showPartitions() {
         else if (!lag && end && place.committed > end)
             whyUnknown = tr("The committed offset is beyond the end of the log.");
 
-        lines.push_back({u"%1/%2"_s.arg(qt(key.topic)).arg(key.partition),
-                         {{qt(key.topic), {}, {}},
-                          {QString::number(key.partition), key.partition, {}},
-                          idCell(place.committed),
-                          idCell(end),
-                          countCell(lag, whyUnknown),
-                          timeLagCell(key, lag),
-                          {place.member ? nameOf(group_, *place.member) : QString(),
-                           {},
-                           place.member ? qt(place.member->id) : QString()}}});
+        Line line(RowKey::of<api::PartitionKey>(key));
+        line[GroupPartitionColumn::topic] = {qt(key.topic)};
+        line[GroupPartitionColumn::partition] = {QString::number(key.partition), key.partition};
+        line[GroupPartitionColumn::committed] = idCell(place.committed);
+        line[GroupPartitionColumn::end] = idCell(end);
+        line[GroupPartitionColumn::lag] = countCell(lag, whyUnknown);
+        line[GroupPartitionColumn::timeLag] = timeLagCell(key, lag);
+        line[GroupPartitionColumn::member] = {place.member ? nameOf(group_, *place.member) : QString(),
+                                              {},
+                                              place.member ? qt(place.member->id) : QString()};
+        lines.push_back(std::move(line));
     }
     partitions_->set(std::move(lines));
 }
@@ -188,10 +199,12 @@ std::optional<qint64> GroupPartitionsTab::behindMs() const {
 }
 
 void GroupPartitionsTab::openPartition(const QModelIndex& at) {
-    const QStringList key = at.data(LinesModel::keyRole).toString().split(u'/');
-    const QString offset = at.siblingAtColumn(2).data(LinesModel::sortRole).toString();
-    if (key.size() == 2 && !offset.startsWith(u'-'))
-        cluster_.go(u"topic"_s, {key[0], u"records"_s, key[1], offset});
+    const auto key = rowKeyAt(at).as<api::PartitionKey>();
+    const QModelIndex committed = at.siblingAtColumn(columnIndex(GroupPartitionColumn::committed));
+    const qint64 offset = committed.data(LinesModel::sortRole).toLongLong();
+    if (!key || offset < 0) return;
+
+    cluster_.go(u"topic"_s, {qt(key->topic), u"records"_s, format::id(key->partition), format::id(offset)});
 }
 
 } // namespace ui

@@ -14,8 +14,7 @@ public:
     void setGroup(const api::Group& group);
     /// The largest time lag of any partition. Nullopt if there is no lag or it is unknown.
     std::optional<qint64> behindMs() const;
-    /// As "topic/partition".
-    QStringList selectedPartitions() const;
+    std::vector<api::PartitionKey> selectedPartitions() const;
 
 signals:
     /// behindMs() may have changed.

@@ -14,29 +14,36 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class GroupColumn { group, state, type, protocol, members, lag, trend };
+
+} // namespace
+
 GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       poller_(new Poller(cluster, *this, [] { return api::DescribeGroups{}; })) {
     auto* filter = new FilterEdit(tr("Filter groups"), this);
     list_ = new TableCard(u"groups"_s, tr("Consumer groups"),
-                          {{tr("Group")},
-                           {tr("State")},
-                           {tr("Type")},
-                           {tr("Protocol")},
-                           {tr("Members"), true},
-                           {tr("Lag"), true},
-                           {tr("Trend")}},
+                          {{GroupColumn::group, tr("Group")},
+                           {GroupColumn::state, tr("State")},
+                           {GroupColumn::type, tr("Type")},
+                           {GroupColumn::protocol, tr("Protocol")},
+                           {GroupColumn::members, tr("Members"), true},
+                           {GroupColumn::lag, tr("Lag"), true},
+                           {GroupColumn::trend, tr("Trend")}},
                           this);
-    list_->setFilter(filter, 0);
-    list_->table().setItemDelegateForColumn(6, new TrendDelegate(GroupLags::of(cluster_.bridge()), this));
+    list_->setFilter(filter, GroupColumn::group);
+    list_->table().setItemDelegateForColumn(columnIndex(GroupColumn::trend),
+                                            new TrendDelegate(GroupLags::of(cluster_.bridge()), this));
     list_->table().setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     QVBoxLayout* column = beginPage(this, tr("Consumer groups"), {summary_ = makeSummary(this)}, {});
     column->addLayout(filterBar(filter));
     column->addWidget(list_, 1);
 
-    list_->onActivated([this](const QString& group) { cluster_.go(u"group"_s, {group}); });
+    list_->onActivated([this](const RowKey& group) { cluster_.go(u"group"_s, {group.name()}); });
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
-        if (!list_->key().isEmpty()) QGuiApplication::clipboard()->setText(list_->key());
+        if (!list_->key().isEmpty()) QGuiApplication::clipboard()->setText(list_->key().name());
     });
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::GroupsResponse>();
@@ -73,17 +80,20 @@ void GroupsPage::refresh() {
         const auto textCell = [](const std::string& word) {
             return LineCell{word.empty() ? QString(format::none) : qt(word), {}, {}};
         };
-        const GroupLags::Line* line = lags.find(group.id);
-        lines.push_back(
-            {qt(group.id),
-             {{readableName(group.id), {}, readableName(group.id) == qt(group.id) ? QString() : qt(group.id)},
-              pillCell(groupStateText(group.state), groupStateColors(group.state),
-                       groupStateHelp(group.state)),
-              textCell(group.type),
-              textCell(group.protocol),
-              countCell(members),
-              totalLagCell(lag, tr("Records that the group has not consumed yet")),
-              {trendArrow(line), line ? GroupLags::trend(*line).value_or(0) : 0, trendText(line)}}});
+        const GroupLags::Line* history = lags.find(group.id);
+
+        Line line(qt(group.id));
+        line[GroupColumn::group] = {
+            readableName(group.id), {}, readableName(group.id) == qt(group.id) ? QString() : qt(group.id)};
+        line[GroupColumn::state] =
+            pillCell(groupStateText(group.state), groupStateColors(group.state), groupStateHelp(group.state));
+        line[GroupColumn::type] = textCell(group.type);
+        line[GroupColumn::protocol] = textCell(group.protocol);
+        line[GroupColumn::members] = countCell(members);
+        line[GroupColumn::lag] = totalLagCell(lag, tr("Records that the group has not consumed yet"));
+        line[GroupColumn::trend] = {trendArrow(history), history ? GroupLags::trend(*history).value_or(0) : 0,
+                                    trendText(history)};
+        lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));
     list_->table().viewport()->update(); // The trend lines advance even without changes.

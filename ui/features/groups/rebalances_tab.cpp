@@ -11,6 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class RebalanceColumn { time, reason, members, pause };
+
 constexpr std::size_t max_rebalance_rows = 500;
 
 const std::string* groupOf(const api::Event& event) {
@@ -27,7 +29,11 @@ qint64 membersAfter(const api::GroupRebalanced& it) {
 
 RebalancesTab::RebalancesTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new TableCard(u"group-rebalances"_s, tr("Rebalances"),
-                          {{tr("Time")}, {tr("Reason")}, {tr("Members"), true}, {tr("Pause"), true}}, this);
+                          {{RebalanceColumn::time, tr("Time")},
+                           {RebalanceColumn::reason, tr("Reason")},
+                           {RebalanceColumn::members, tr("Members"), true},
+                           {RebalanceColumn::pause, tr("Pause"), true}},
+                          this);
     list_->empty().offer(
         u"groups"_s, tr("No rebalances yet"),
         tr("When a consumer joins or leaves, this tab shows the reason, the new assignments and how "
@@ -75,14 +81,18 @@ void RebalancesTab::refresh() {
         const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body);
         const bool paused = rebalance && !rebalance->assignor.empty() && hadAssignment(*rebalance) &&
                             rebalance->generation != rebalance->generation_before;
-        lines.push_back(
-            {QString::number(history.firstNumber() + i - 1),
-             {{format::timeWithDate(event.time_ms, now), -static_cast<qint64>(history.firstNumber() + i),
-               format::absoluteTime(event.time_ms)},
-              {rebalance ? rebalanceReason(*rebalance) : eventMessage(event), {}, eventMessage(event)},
-              countCell(rebalance ? membersAfter(*rebalance) : -1),
-              {paused ? format::durationMs(rebalance->pause_ms) : QString(format::none),
-               paused ? qint64{rebalance->pause_ms} : -1}}});
+
+        Line line(history.firstNumber() + i - 1);
+        line[RebalanceColumn::time] = {format::timeWithDate(event.time_ms, now),
+                                       -static_cast<qint64>(history.firstNumber() + i),
+                                       format::absoluteTime(event.time_ms)};
+        line[RebalanceColumn::reason] = {
+            rebalance ? rebalanceReason(*rebalance) : eventMessage(event), {}, eventMessage(event)};
+        line[RebalanceColumn::members] = countCell(rebalance ? membersAfter(*rebalance) : -1);
+        line[RebalanceColumn::pause] = {paused ? format::durationMs(rebalance->pause_ms)
+                                               : QString(format::none),
+                                        paused ? qint64{rebalance->pause_ms} : -1};
+        lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));
     detail_->setVisible(count() > 0);
@@ -93,7 +103,7 @@ void RebalancesTab::refresh() {
 
 void RebalancesTab::showCurrent() {
     const History& history = History::of(cluster_.bridge());
-    const quint64 number = list_->table().currentIndex().data(LinesModel::keyRole).toULongLong();
+    const quint64 number = static_cast<quint64>(rowKeyAt(list_->table().currentIndex()).number().value_or(0));
     const auto at = number - history.firstNumber();
     if (!list_->table().currentIndex().isValid() || at >= history.events().size()) return;
     const api::Event& event = history.events()[at];

@@ -15,19 +15,24 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-QString resetRowKey(const std::string& topic, std::int32_t partition) {
-    return u"%1/%2"_s.arg(qt(topic)).arg(partition);
+
+enum class OffsetResetColumn { topic, partition, before, after, newLag };
+
+RowKey resetRowKey(const std::string& topic, std::int32_t partition) {
+    return RowKey::of(api::PartitionKey{topic, partition});
 }
+
 } // namespace
 
 ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QWidget* parent)
     : DialogFrame(tr("Reset offsets of %1").arg(qt(group.id)),
                   tr("Consumers resume from these offsets when they restart."), parent),
-      cluster_(cluster), group_(std::move(group)), model_({{tr("Topic")},
-                                                           {tr("Partition"), true},
-                                                           {tr("Before"), true},
-                                                           {tr("After"), true},
-                                                           {tr("New lag"), true}}) {
+      cluster_(cluster), group_(std::move(group)),
+      model_({{OffsetResetColumn::topic, tr("Topic")},
+              {OffsetResetColumn::partition, tr("Partition"), true},
+              {OffsetResetColumn::before, tr("Before"), true},
+              {OffsetResetColumn::after, tr("After"), true},
+              {OffsetResetColumn::newLag, tr("New lag"), true}}) {
     targetCombo_ = form().addChoice(
         tr("Reset to"), Choice::numbered({tr("Earliest"), tr("Latest"), tr("Offset"), tr("Shift by"),
                                           tr("Timestamp"), tr("Copy from group")}));
@@ -44,6 +49,12 @@ ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QW
         tr("Reset offsets"), [this] { run(cluster_, api::ResetGroup{group_.id, checkedOffsets()}); }, danger);
     findGroups();
     form().onChange([this] { plan(); });
+}
+
+void ResetGroupDialog::checkOnly(const std::vector<api::PartitionKey>& partitions) {
+    std::vector<RowKey> keys;
+    for (const api::PartitionKey& partition : partitions) keys.push_back(RowKey::of(partition));
+    checked_.checkOnly(keys);
 }
 
 void ResetGroupDialog::buildTable() {
@@ -199,12 +210,14 @@ void ResetGroupDialog::showPlan() {
         if (place.after)
             left = api::lag_of(cluster_.bridge().rows(),
                                api::GroupOffset{key.topic, key.partition, *place.after});
-        lines.push_back({resetRowKey(key.topic, key.partition),
-                         {{qt(key.topic), {}, {}},
-                          idCell(key.partition),
-                          idCell(place.before),
-                          idCell(place.after),
-                          countCell(left)}});
+
+        Line line(resetRowKey(key.topic, key.partition));
+        line[OffsetResetColumn::topic] = {qt(key.topic)};
+        line[OffsetResetColumn::partition] = idCell(key.partition);
+        line[OffsetResetColumn::before] = idCell(place.before);
+        line[OffsetResetColumn::after] = idCell(place.after);
+        line[OffsetResetColumn::newLag] = countCell(left);
+        lines.push_back(std::move(line));
     }
     model_.set(std::move(lines));
     countLabel_->setText(tr("Partitions to reset: %1 of %2")

@@ -19,8 +19,8 @@ public:
 
     /// REQUIRES: `group` has no members and has committed offsets.
     ResetGroupDialog(ClusterContext& cluster, api::Group group, QWidget* parent = nullptr);
-    /// Unchecks all other partitions. Each is given as "topic/partition".
-    void checkOnly(const QStringList& partitions) { checked_.checkOnly(partitions); }
+    /// Unchecks all other partitions.
+    void checkOnly(const std::vector<api::PartitionKey>& partitions);
 
 private:
     void buildTable();

@@ -52,7 +52,7 @@ QString trendText(const GroupLags::Line* line) {
 
 void TrendDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& option,
                                  const QModelIndex& index) const {
-    const GroupLags::Line* line = lags_.find(index.data(LinesModel::keyRole).toString().toStdString());
+    const GroupLags::Line* line = lags_.find(rowKeyAt(index).name().toStdString());
     const auto change = line ? GroupLags::trend(*line) : std::nullopt;
     if (!change) return;
     const style::Colors& c = style::colors();

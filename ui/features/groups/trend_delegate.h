@@ -11,7 +11,7 @@ QString trendArrow(const GroupLags::Line* line);
 /// For example "Lag grew by about 400 records in 2 min".
 QString trendText(const GroupLags::Line* line);
 
-/// Draws the trend of the group named by LinesModel::keyRole.
+/// Draws the trend of the group named by the row's key.
 class TrendDelegate : public CellDelegate {
     Q_OBJECT
 public:

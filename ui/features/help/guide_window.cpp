@@ -1,5 +1,6 @@
 #include "ui/features/help/guide_window.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
@@ -34,8 +35,9 @@ GuideLink guideLinkOf(const QTreeWidgetItem& item) {
 
 QTreeWidgetItem* makeGuideItem(const GuideSection& section) {
     auto* item = new QTreeWidgetItem(QStringList{section.heading});
-    item->setData(0, Qt::UserRole, guideLinkKey(section.link));
-    item->setToolTip(0, section.level == 1 ? section.topic : section.topic + u" › "_s + section.heading);
+    item->setData(firstColumn, Qt::UserRole, guideLinkKey(section.link));
+    item->setToolTip(firstColumn,
+                     section.level == 1 ? section.topic : section.topic + u" › "_s + section.heading);
     return item;
 }
 

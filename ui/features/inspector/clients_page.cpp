@@ -14,6 +14,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ClientColumn {
+    client,
+    health,
+    findings,
+    library,
+    requestsPerSecond,
+    writes,
+    reads,
+    throttled,
+    brokers,
+    az,
+    listener,
+    principal
+};
+
 QString findingAdviceText(const api::ClientFinding& it) {
     using enum api::ClientFinding::Kind;
     const QString amount = format::number(it.amount), subject = qt(it.subject);
@@ -60,10 +75,6 @@ LineCell connectedBrokersCell(const api::Client& client, const api::Reach& reach
         true};
 }
 
-QString clientKey(const api::ClientName& name) {
-    return qt(name.id + '\n' + name.software + name.version + name.listener + name.principal);
-}
-
 Line clientLine(const api::Client& it, const api::Reach& reach) {
     const QString none(format::none);
     const auto findings = static_cast<int>(it.findings.size());
@@ -71,20 +82,24 @@ Line clientLine(const api::Client& it, const api::Reach& reach) {
     const int rank = static_cast<int>(api::ClientState::failing) - static_cast<int>(it.health.state);
     LineCell health = pillCell(text.label, stateColors(it.health.state), text.cause);
     health.order = rank;
-    return {
-        clientKey(it.name),
-        {{clientTitle(it.name.id), QString::number(rank) + clientTitle(it.name.id), qt(it.name.id).left(500)},
-         health,
-         {findings > 0 ? QString::number(findings) : none, findings},
-         {it.name.software.empty() ? none : qt(it.name.software + ' ' + it.name.version)},
-         {format::number(qRound64(it.request_rate)), it.request_rate},
-         {format::byteRate(it.bytes_in_rate), it.bytes_in_rate},
-         {format::byteRate(it.bytes_out_rate), it.bytes_out_rate},
-         {it.throttle_ms > 0 ? format::durationMs(it.throttle_ms) : none, it.throttle_ms},
-         connectedBrokersCell(it, reach),
-         {it.rack.empty() ? none : qt(it.rack), {}, u"client.rack"_s},
-         {qt(it.name.listener)},
-         {qt(it.name.principal)}}};
+
+    Line line(RowKey::of(it.name));
+    line[ClientColumn::client] = {clientTitle(it.name.id), QString::number(rank) + clientTitle(it.name.id),
+                                  qt(it.name.id).left(500)};
+    line[ClientColumn::health] = health;
+    line[ClientColumn::findings] = {findings > 0 ? QString::number(findings) : none, findings};
+    line[ClientColumn::library] = {it.name.software.empty() ? none
+                                                            : qt(it.name.software + ' ' + it.name.version)};
+    line[ClientColumn::requestsPerSecond] = {format::number(qRound64(it.request_rate)), it.request_rate};
+    line[ClientColumn::writes] = {format::byteRate(it.bytes_in_rate), it.bytes_in_rate};
+    line[ClientColumn::reads] = {format::byteRate(it.bytes_out_rate), it.bytes_out_rate};
+    line[ClientColumn::throttled] = {it.throttle_ms > 0 ? format::durationMs(it.throttle_ms) : none,
+                                     it.throttle_ms};
+    line[ClientColumn::brokers] = connectedBrokersCell(it, reach);
+    line[ClientColumn::az] = {it.rack.empty() ? none : qt(it.rack), {}, u"client.rack"_s};
+    line[ClientColumn::listener] = {qt(it.name.listener)};
+    line[ClientColumn::principal] = {qt(it.name.principal)};
+    return line;
 }
 
 } // namespace
@@ -93,18 +108,18 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     QVBoxLayout* column = beginPage(this, tr("Clients"), {}, {});
     column->addLayout(filterBar(filter_ = new FilterEdit(tr("Filter clients"), this), {}, {}));
     column->addWidget(list_ = new TableCard(u"clients"_s, tr("Clients"),
-                                            {{tr("Client")},
-                                             {tr("Health")},
-                                             {tr("Findings"), true},
-                                             {tr("Library")},
-                                             {tr("Requests/s"), true},
-                                             {tr("Writes"), true},
-                                             {tr("Reads"), true},
-                                             {tr("Throttled"), true},
-                                             {tr("Brokers")},
-                                             {tr("AZ")},
-                                             {tr("Listener")},
-                                             {tr("Principal")}},
+                                            {{ClientColumn::client, tr("Client")},
+                                             {ClientColumn::health, tr("Health")},
+                                             {ClientColumn::findings, tr("Findings"), true},
+                                             {ClientColumn::library, tr("Library")},
+                                             {ClientColumn::requestsPerSecond, tr("Requests/s"), true},
+                                             {ClientColumn::writes, tr("Writes"), true},
+                                             {ClientColumn::reads, tr("Reads"), true},
+                                             {ClientColumn::throttled, tr("Throttled"), true},
+                                             {ClientColumn::brokers, tr("Brokers")},
+                                             {ClientColumn::az, tr("AZ")},
+                                             {ClientColumn::listener, tr("Listener")},
+                                             {ClientColumn::principal, tr("Principal")}},
                                             this),
                       1);
     list_->setFilter(filter_);
@@ -129,7 +144,7 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, refreshIfVisible);
     connect(&InternalItems::instance(), &InternalItems::changed, this, refreshIfVisible);
     connect(list_, &TableCard::selectionChanged, this, &ClientsPage::showDetail);
-    list_->onActivated([capture](const QString&) { capture(); });
+    list_->onActivated([capture](const RowKey&) { capture(); });
 }
 
 void ClientsPage::showEvent(QShowEvent* event) {
@@ -143,7 +158,7 @@ void ClientsPage::open(const QStringList& path) {
     filter_->clear();
     refresh();
     for (const api::Client& client : Health::of(cluster_.bridge()).clients())
-        if (qt(client.name.id) == path.front()) return list_->select(clientKey(client.name));
+        if (qt(client.name.id) == path.front()) return list_->select(RowKey::of(client.name));
 }
 
 void ClientsPage::refresh() {
@@ -151,7 +166,7 @@ void ClientsPage::refresh() {
     for (const api::Client& it : Health::of(cluster_.bridge()).clients())
         if (cluster_.isRunning() &&
             (it.health.state > api::ClientState::healthy || !isClientHidden(it.name.id)))
-            clients_[clientKey(it.name)] = it;
+            clients_[RowKey::of(it.name)] = it;
     std::vector<Line> lines;
     for (const auto& [key, it] : clients_) lines.push_back(clientLine(it, cluster_.bridge().reach()));
     list_->set(std::move(lines));

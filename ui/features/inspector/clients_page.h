@@ -23,7 +23,7 @@ private:
     void showDetail();
 
     ClusterContext& cluster_;
-    std::map<QString, api::Client> clients_; ///< The listed ones, by the key of their line.
+    std::map<RowKey, api::Client> clients_; ///< The listed ones, by the key of their line.
     api::Client selected_;
     FilterEdit* filter_;
     TableCard* list_;

@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum WireFieldColumn { fieldNameColumn, fieldValueColumn, fieldColumnCount };
+
 kafka::ErrorCode errorCodeOfField(const wire::Field& field) {
     return static_cast<kafka::ErrorCode>(field.name.ends_with("error_code") ? std::atoi(field.value.c_str())
                                                                             : 0);
@@ -34,7 +36,7 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
     latency_ = new LatencyBar(this);
     tree_ = new QTreeWidget(this);
     tree_->setAccessibleName(tr("Fields"));
-    tree_->setColumnCount(2);
+    tree_->setColumnCount(fieldColumnCount);
     tree_->setHeaderHidden(true);
     tree_->setUniformRowHeights(true);
     tree_->setIndentation(12);
@@ -87,7 +89,7 @@ void ExchangeDetail::showFrame() {
 
 const wire::Field& ExchangeDetail::fieldOf(const QTreeWidgetItem* item) const {
     if (!item || item == tree_->invisibleRootItem()) return frame_;
-    return fieldOf(item->parent()).children.at(item->data(0, Qt::UserRole).toUInt());
+    return fieldOf(item->parent()).children.at(item->data(fieldNameColumn, Qt::UserRole).toUInt());
 }
 
 QString ExchangeDetail::valueOf(const wire::Field& field) const {
@@ -106,10 +108,10 @@ void ExchangeDetail::fill(QTreeWidgetItem* item) {
     QList<QTreeWidgetItem*> children;
     for (const wire::Field& field : fieldOf(item).children) {
         auto* child = new QTreeWidgetItem({qt(field.name), valueOf(field)});
-        child->setData(0, Qt::UserRole, children.size());
+        child->setData(fieldNameColumn, Qt::UserRole, children.size());
         if (!field.children.empty()) child->setChildIndicatorPolicy(QTreeWidgetItem::ShowIndicator);
         if (errorCodeOfField(field) != kafka::ErrorCode::none)
-            child->setForeground(1, style::colors().bad.text);
+            child->setForeground(fieldValueColumn, style::colors().bad.text);
         children << child;
     }
     item->addChildren(children);

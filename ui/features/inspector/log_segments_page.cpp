@@ -12,6 +12,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class SegmentColumn { segment, baseOffset, size, modified, state };
+enum class StoredBatchColumn {
+    offsets,
+    position,
+    records,
+    type,
+    size,
+    codec,
+    newest,
+    leaderEpoch,
+    producer,
+    sequence,
+    indexedBy
+};
+
 /// Returns the batch's transaction status, taken from its producer's next transaction marker in `all`.
 QString transactionStatusText(const api::StoredBatch& batch, const std::vector<api::StoredBatch>& all) {
     for (const api::StoredBatch& it : all)
@@ -30,7 +45,7 @@ LineCell segmentStateCell(const api::SegmentFile& segment, bool isLast, bool isT
     return {isTiered ? LogSegmentsPage::tr("local only") : LogSegmentsPage::tr("closed")};
 }
 
-LineCell timeCell(qint64 ms) {
+LineCell segmentTimeCell(qint64 ms) {
     if (ms < 0) return countCell(ms);
     return {format::timeWithDate(ms, QDateTime::currentMSecsSinceEpoch()), ms, format::absoluteTime(ms)};
 }
@@ -47,12 +62,14 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
     QVBoxLayout* column = beginPage(this, tr("Log segments"), {topic_, partition_, broker_}, {});
     column->addWidget(directoryLabel_ = new ElidedLabel(this));
     style::styleLabel(directoryLabel_, style::Text::caption, style::Tone::muted);
-    column->addWidget(
-        segments_ = new TableCard(
-            u"segments"_s, tr("Segments"),
-            {{tr("Segment")}, {tr("Base offset"), true}, {tr("Size"), true}, {tr("Modified")}, {tr("State")}},
-            this),
-        1);
+    column->addWidget(segments_ = new TableCard(u"segments"_s, tr("Segments"),
+                                                {{SegmentColumn::segment, tr("Segment")},
+                                                 {SegmentColumn::baseOffset, tr("Base offset"), true},
+                                                 {SegmentColumn::size, tr("Size"), true},
+                                                 {SegmentColumn::modified, tr("Modified")},
+                                                 {SegmentColumn::state, tr("State")}},
+                                                this),
+                      1);
     notes_ = new QLabel(this);
     notes_->setWordWrap(true);
     previousButton_ = makeButton(tr("Earlier"), "earlierBatches", this, [this] {
@@ -71,17 +88,17 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
     between->setStretch(0, 1);
     column->addLayout(between);
     column->addWidget(batches_ = new TableCard(u"batches"_s, tr("Record batches"),
-                                               {{tr("Offsets")},
-                                                {tr("Position"), true},
-                                                {tr("Records"), true},
-                                                {tr("Type")},
-                                                {tr("Size"), true},
-                                                {tr("Codec")},
-                                                {tr("Newest")},
-                                                {tr("Leader epoch"), true},
-                                                {tr("Producer"), true},
-                                                {tr("Sequence"), true},
-                                                {tr("Indexed by")}},
+                                               {{StoredBatchColumn::offsets, tr("Offsets")},
+                                                {StoredBatchColumn::position, tr("Position"), true},
+                                                {StoredBatchColumn::records, tr("Records"), true},
+                                                {StoredBatchColumn::type, tr("Type")},
+                                                {StoredBatchColumn::size, tr("Size"), true},
+                                                {StoredBatchColumn::codec, tr("Codec")},
+                                                {StoredBatchColumn::newest, tr("Newest")},
+                                                {StoredBatchColumn::leaderEpoch, tr("Leader epoch"), true},
+                                                {StoredBatchColumn::producer, tr("Producer"), true},
+                                                {StoredBatchColumn::sequence, tr("Sequence"), true},
+                                                {StoredBatchColumn::indexedBy, tr("Indexed by")}},
                                                this),
                       3);
 
@@ -89,12 +106,14 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         connect(choice, &Choice::changed, this, &LogSegmentsPage::updateSelectors);
     connect(partition_, &QSpinBox::valueChanged, this, &LogSegmentsPage::updateSelectors);
     connect(segments_, &TableCard::selectionChanged, this, [this] {
-        if (!segments_->key().isEmpty() && segments_->key().toLongLong() != files_.segment)
-            read(segments_->key().toLongLong(), {0});
+        const std::optional<qint64> baseOffset = segments_->key().number();
+        if (baseOffset && *baseOffset != files_.segment) read(*baseOffset, {0});
     });
     connect(&batches_->table(), &DataTable::rowActivated, this, [this] {
+        const std::optional<qint64> baseOffset = batches_->key().number();
+        const QString offset = baseOffset ? format::id(*baseOffset) : QString();
         cluster_.go(u"topic"_s,
-                    {qt(request_.topic), u"records"_s, QString::number(request_.partition), batches_->key()});
+                    {qt(request_.topic), u"records"_s, QString::number(request_.partition), offset});
     });
     connect(poller_, &Poller::responseReceived, this, &LogSegmentsPage::onResponse);
     connect(poller_, &Poller::failed, this, [this] { onResponse({}); });
@@ -119,9 +138,9 @@ void LogSegmentsPage::onResponse(const api::ResponseBody& response) {
     showSegments();
     showBatches();
     if (const auto& all = files_.batches; sought >= 0 && !all.empty())
-        batches_->select(QString::number(
+        batches_->select(
             std::ranges::lower_bound(all.begin(), all.end() - 1, sought, {}, &api::StoredBatch::last_offset)
-                ->base_offset));
+                ->base_offset);
     updateSelectors();
 }
 
@@ -184,19 +203,20 @@ void LogSegmentsPage::showSegments() {
     const auto topic = cluster_.bridge().topics().find({request_.topic});
     const bool isTiered = topic != cluster_.bridge().topics().end() && topic->second.remote_storage;
     std::vector<Line> lines;
-    for (const api::SegmentFile& it : files_.segments)
-        lines.push_back({QString::number(it.base_offset),
-                         {{u"%1.log"_s.arg(it.base_offset, 20, 10, QChar(u'0'))},
-                          idCell(it.base_offset),
-                          {format::bytes(it.size), qint64{it.size}},
-                          timeCell(it.modified_ms),
-                          segmentStateCell(it, &it == &files_.segments.back(), isTiered)}});
+    for (const api::SegmentFile& it : files_.segments) {
+        Line line(it.base_offset);
+        line[SegmentColumn::segment] = {u"%1.log"_s.arg(it.base_offset, 20, 10, QChar(u'0'))};
+        line[SegmentColumn::baseOffset] = idCell(it.base_offset);
+        line[SegmentColumn::size] = {format::bytes(it.size), qint64{it.size}};
+        line[SegmentColumn::modified] = segmentTimeCell(it.modified_ms);
+        line[SegmentColumn::state] = segmentStateCell(it, &it == &files_.segments.back(), isTiered);
+        lines.push_back(std::move(line));
+    }
     for (QWidget* part : std::initializer_list<QWidget*>{directoryLabel_, segments_, notes_, offset_,
                                                          previousButton_, nextButton_})
         part->setVisible(!lines.empty());
     segments_->set(std::move(lines));
-    if (segments_->key() != QString::number(files_.segment))
-        segments_->select(QString::number(files_.segment));
+    if (segments_->key().number() != files_.segment) segments_->select(files_.segment);
     const auto shown = std::ranges::find(files_.segments, files_.segment, &api::SegmentFile::base_offset);
     directoryLabel_->setText(
         qt(shown != files_.segments.end() && !shown->local ? shown->remote_location : files_.folder));
@@ -204,7 +224,7 @@ void LogSegmentsPage::showSegments() {
     if (!files_.remote_error.empty() && !files_.batches.empty()) notes << qt(files_.remote_error);
     if (const auto& it = files_.compacted)
         notes << tr("Compaction at %1 left %2 of %3 records, %4 of %5.")
-                     .arg(timeCell(it->at_ms).text, format::number(it->records_after),
+                     .arg(segmentTimeCell(it->at_ms).text, format::number(it->records_after),
                           format::number(it->records_before), format::bytes(it->bytes_after),
                           format::bytes(it->bytes_before));
     if (!files_.segments.empty() && files_.segment == files_.segments.back().base_offset)
@@ -239,19 +259,22 @@ void LogSegmentsPage::showBatches() {
         const QString offsets =
             format::id(it.base_offset) +
             (it.last_offset > it.base_offset ? u" – "_s + format::id(it.last_offset) : QString());
-        lines.push_back({QString::number(it.base_offset),
-                         {{offsets, qint64{it.base_offset}, tr("Enter shows its records")},
-                          idCell(it.position),
-                          countCell(it.records),
-                          {kind.join(u", "_s), {}, kind.join(u", "_s), !it.crc_matches},
-                          {format::bytes(it.size), qint64{it.size}},
-                          {qt(it.compression)},
-                          timeCell(it.max_timestamp_ms),
-                          idCell(it.leader_epoch),
-                          {it.producer_id < 0 ? QString(format::none) : QString::number(it.producer_id),
-                           qint64{it.producer_id}},
-                          idCell(it.base_sequence),
-                          {indexes.join(u", "_s), {}, entries.join(u'\n')}}});
+
+        Line line(it.base_offset);
+        line[StoredBatchColumn::offsets] = {offsets, qint64{it.base_offset}, tr("Enter shows its records")};
+        line[StoredBatchColumn::position] = idCell(it.position);
+        line[StoredBatchColumn::records] = countCell(it.records);
+        line[StoredBatchColumn::type] = {kind.join(u", "_s), {}, kind.join(u", "_s), !it.crc_matches};
+        line[StoredBatchColumn::size] = {format::bytes(it.size), qint64{it.size}};
+        line[StoredBatchColumn::codec] = {qt(it.compression)};
+        line[StoredBatchColumn::newest] = segmentTimeCell(it.max_timestamp_ms);
+        line[StoredBatchColumn::leaderEpoch] = idCell(it.leader_epoch);
+        line[StoredBatchColumn::producer] = {it.producer_id < 0 ? QString(format::none)
+                                                                : QString::number(it.producer_id),
+                                             qint64{it.producer_id}};
+        line[StoredBatchColumn::sequence] = idCell(it.base_sequence);
+        line[StoredBatchColumn::indexedBy] = {indexes.join(u", "_s), {}, entries.join(u'\n')};
+        lines.push_back(std::move(line));
     }
     batches_->set(std::move(lines));
     enableUnless(previousButton_,

@@ -16,6 +16,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class ExchangeColumn { time, client, broker, request, topics, bytesIn, bytesOut, latency, outcome };
+
+} // namespace
+
 WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), readerId_(base::Rng::from_system().next()) {
     poller_ = new Poller(cluster, *this,
@@ -84,15 +90,15 @@ QHBoxLayout* WirePage::buildFilters() {
 
 QWidget* WirePage::buildBody() {
     list_ = new TableCard(u"wire"_s, tr("Requests"),
-                          {{tr("Time")},
-                           {tr("Client")},
-                           {tr("Broker"), true},
-                           {tr("Request")},
-                           {tr("Topics")},
-                           {tr("In"), true},
-                           {tr("Out"), true},
-                           {tr("Latency"), true},
-                           {tr("Outcome")}},
+                          {{ExchangeColumn::time, tr("Time")},
+                           {ExchangeColumn::client, tr("Client")},
+                           {ExchangeColumn::broker, tr("Broker"), true},
+                           {ExchangeColumn::request, tr("Request")},
+                           {ExchangeColumn::topics, tr("Topics")},
+                           {ExchangeColumn::bytesIn, tr("In"), true},
+                           {ExchangeColumn::bytesOut, tr("Out"), true},
+                           {ExchangeColumn::latency, tr("Latency"), true},
+                           {ExchangeColumn::outcome, tr("Outcome")}},
                           this);
     const auto topicName = [this](const std::string& id) {
         for (const auto& [key, row] : cluster_.bridge().topics())
@@ -192,19 +198,21 @@ Line WirePage::lineFor(const api::Exchange& it, const api::Exchange* way) const 
     const auto size = [](qint64 bytes) {
         return LineCell{bytes > 0 ? format::bytes(bytes) : QString(format::none), bytes};
     };
-    return {QString::number(it.number),
-            {time,
-             {qt(it.client.id)},
-             {QString::number(it.broker), it.broker},
-             {u"%1 v%2"_s.arg(qt(wire::api_name(it.api))).arg(it.version)},
-             {topics.join(u", "_s), {}, topics.join(u'\n')},
-             size(it.request.size),
-             size(it.response.size),
-             {latencyText(it.latency.total()), qint64{it.latency.total()}},
-             {outcome.join(u", "_s),
-              {},
-              failed ? qt(kafka::message(it.error)) : QString(),
-              failed || it.broken_off}}};
+
+    Line line(it.number);
+    line[ExchangeColumn::time] = time;
+    line[ExchangeColumn::client] = {qt(it.client.id)};
+    line[ExchangeColumn::broker] = {QString::number(it.broker), it.broker};
+    line[ExchangeColumn::request] = {u"%1 v%2"_s.arg(qt(wire::api_name(it.api))).arg(it.version)};
+    line[ExchangeColumn::topics] = {topics.join(u", "_s), {}, topics.join(u'\n')};
+    line[ExchangeColumn::bytesIn] = size(it.request.size);
+    line[ExchangeColumn::bytesOut] = size(it.response.size);
+    line[ExchangeColumn::latency] = {latencyText(it.latency.total()), qint64{it.latency.total()}};
+    line[ExchangeColumn::outcome] = {outcome.join(u", "_s),
+                                     {},
+                                     failed ? qt(kafka::message(it.error)) : QString(),
+                                     failed || it.broken_off};
+    return line;
 }
 
 void WirePage::onResponse(const api::WireResponse& response) {
@@ -224,7 +232,11 @@ void WirePage::onResponse(const api::WireResponse& response) {
 }
 
 const api::Exchange* WirePage::selected() const {
-    const auto found = std::ranges::find(exchanges_, list_->key().toULongLong(), &api::Exchange::number);
+    const std::optional<qint64> number = list_->key().number();
+    if (!number) return nullptr;
+
+    const auto found =
+        std::ranges::find(exchanges_, static_cast<std::uint64_t>(*number), &api::Exchange::number);
     return found == exchanges_.end() ? nullptr : &*found;
 }
 
@@ -256,7 +268,7 @@ void WirePage::traceRecords() {
             lines_.clear();
             for (const api::Exchange& it : exchanges_) lines_.push_back(lineFor(it, &exchanges_[0]));
             std::vector<Line> inOrder = lines_;
-            std::ranges::sort(inOrder, {}, [](const Line& line) { return line.key.toULongLong(); });
+            std::ranges::sort(inOrder, {}, &Line::key);
             list_->set(std::move(inOrder));
             banner_->showMessage(
                 Banner::Kind::info,

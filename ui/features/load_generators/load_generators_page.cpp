@@ -18,6 +18,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class GeneratorColumn {
+    name,
+    workload,
+    state,
+    recordsPerSecond,
+    p99,
+    lag,
+    redelivered,
+    duplicated,
+    failedOrLost
+};
+enum class GeneratorErrorColumn { clientError, count, last };
+
 LineCell generatorStateCell(SessionBridge& bridge, const api::LoadGeneratorRow& row) {
     const api::Client* client = Health::of(bridge).unhealthyClient(row.name);
     if (client && row.state <= api::LoadGeneratorState::running) {
@@ -52,15 +65,15 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
 
 void LoadGeneratorsPage::buildTable() {
     list_ = new TableCard(u"applications"_s, tr("Load generators"),
-                          {{tr("Name")},
-                           {tr("Workload")},
-                           {tr("State")},
-                           {tr("Records/s"), true},
-                           {tr("p99"), true},
-                           {tr("Lag"), true},
-                           {tr("Redelivered"), true},
-                           {tr("Duplicated"), true},
-                           {tr("Failed, lost"), true}},
+                          {{GeneratorColumn::name, tr("Name")},
+                           {GeneratorColumn::workload, tr("Workload")},
+                           {GeneratorColumn::state, tr("State")},
+                           {GeneratorColumn::recordsPerSecond, tr("Records/s"), true},
+                           {GeneratorColumn::p99, tr("p99"), true},
+                           {GeneratorColumn::lag, tr("Lag"), true},
+                           {GeneratorColumn::redelivered, tr("Redelivered"), true},
+                           {GeneratorColumn::duplicated, tr("Duplicated"), true},
+                           {GeneratorColumn::failedOrLost, tr("Failed, lost"), true}},
                           this);
     list_->table().setTextElideMode(Qt::ElideMiddle);
     connect(list_->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -79,7 +92,10 @@ void LoadGeneratorsPage::buildDetail() {
         connect(button, &QPushButton::clicked, this, [this, button] { runAction(button->objectName()); });
     }
     errors_ = new TableCard(u"application-troubles"_s, tr("Client errors"),
-                            {{tr("Client error")}, {tr("Count"), true}, {tr("Last"), true}}, this);
+                            {{GeneratorErrorColumn::clientError, tr("Client error")},
+                             {GeneratorErrorColumn::count, tr("Count"), true},
+                             {GeneratorErrorColumn::last, tr("Last"), true}},
+                            this);
     errors_->empty().offer(u"check"_s, {}, tr("No client errors."));
     errors_->empty().setCompact();
     detail_->body()->addWidget(countersLabel_ = new ElidedLabel(detail_));
@@ -88,11 +104,15 @@ void LoadGeneratorsPage::buildDetail() {
 }
 
 void LoadGeneratorsPage::open(const QStringList& path) {
-    if (!path.isEmpty()) list_->select(path.front());
+    if (path.isEmpty()) return;
+
+    bool isNumber = false;
+    const int id = path.front().toInt(&isNumber);
+    list_->select(isNumber ? RowKey(id) : RowKey());
 }
 
 const api::LoadGeneratorRow* LoadGeneratorsPage::current() const {
-    const int id = list_->table().currentIndex().data(LinesModel::keyRole).toInt();
+    const int id = static_cast<int>(rowKeyAt(list_->table().currentIndex()).number().value_or(0));
     const auto found = cluster_.bridge().applications().find({id});
     return found == cluster_.bridge().applications().end() ? nullptr : &found->second;
 }
@@ -112,21 +132,25 @@ void LoadGeneratorsPage::refresh() {
         const auto ofConsumer = [writes](qint64 value) {
             return writes ? std::nullopt : std::optional(value);
         };
-        lines.push_back(
-            {QString::number(key.id),
-             {{qt(row.name), {}, {}},
-              {generatorWorkloadText(row), {}, generatorSettingsText(row)},
-              generatorStateCell(cluster_.bridge(), row),
-              {format::number(std::llround(row.rate)), row.rate, {}},
-              time(row.p99_us, latency),
-              countCell(api::lag_of(cluster_.bridge().rows(), row),
-                        tr("Records of its partitions that it has not read yet, whatever it has committed")),
-              countCell(ofConsumer(row.read_again),
-                        tr("Records that a member of the group had already read")),
-              countCell(ofConsumer(row.written_twice), tr("Records that were written to the topic twice")),
-              countCell(writes ? row.failed : row.missing,
-                        writes ? tr("Records that were not acknowledged in time")
-                               : tr("Acknowledged records that the group never received"))}});
+
+        Line line(key.id);
+        line[GeneratorColumn::name] = {qt(row.name)};
+        line[GeneratorColumn::workload] = {generatorWorkloadText(row), {}, generatorSettingsText(row)};
+        line[GeneratorColumn::state] = generatorStateCell(cluster_.bridge(), row);
+        line[GeneratorColumn::recordsPerSecond] = {format::number(std::llround(row.rate)), row.rate};
+        line[GeneratorColumn::p99] = time(row.p99_us, latency);
+        line[GeneratorColumn::lag] =
+            countCell(api::lag_of(cluster_.bridge().rows(), row),
+                      tr("Records of its partitions that it has not read yet, whatever it has committed"));
+        line[GeneratorColumn::redelivered] =
+            countCell(ofConsumer(row.read_again), tr("Records that a member of the group had already read"));
+        line[GeneratorColumn::duplicated] =
+            countCell(ofConsumer(row.written_twice), tr("Records that were written to the topic twice"));
+        line[GeneratorColumn::failedOrLost] =
+            countCell(writes ? row.failed : row.missing,
+                      writes ? tr("Records that were not acknowledged in time")
+                             : tr("Acknowledged records that the group never received"));
+        lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));
     const int all = list_->count();
@@ -167,10 +191,12 @@ void LoadGeneratorsPage::refreshDetail() {
     std::vector<Line> lines;
     for (const api::LoadGeneratorError& error : row->errors) {
         const QString last = format::relativeTime(error.last_ms, now);
-        lines.push_back({qt(error.what),
-                         {{qt(error.what), {}, qt(error.detail)},
-                          countCell(error.count),
-                          {last, qint64{error.last_ms}, format::absoluteTime(error.last_ms)}}});
+
+        Line line(qt(error.what));
+        line[GeneratorErrorColumn::clientError] = {qt(error.what), {}, qt(error.detail)};
+        line[GeneratorErrorColumn::count] = countCell(error.count);
+        line[GeneratorErrorColumn::last] = {last, qint64{error.last_ms}, format::absoluteTime(error.last_ms)};
+        lines.push_back(std::move(line));
     }
     errors_->set(std::move(lines));
 }

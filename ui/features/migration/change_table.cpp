@@ -13,12 +13,12 @@ using namespace Qt::StringLiterals;
 ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mode_(mode) {
     const bool isPlan = mode == ChangeMode::plan;
     card_ = new TableCard(isPlan ? u"plan"_s : u"differences"_s, isPlan ? tr("Plan") : tr("Differences"),
-                          {{isPlan ? tr("Action") : tr("Difference")},
-                           {tr("Type")},
-                           {tr("Name")},
-                           {tr("Setting")},
-                           {isPlan ? tr("Before") : tr("Left")},
-                           {isPlan ? tr("After") : tr("Right")}},
+                          {{ChangeColumn::action, isPlan ? tr("Action") : tr("Difference")},
+                           {ChangeColumn::type, tr("Type")},
+                           {ChangeColumn::name, tr("Name")},
+                           {ChangeColumn::setting, tr("Setting")},
+                           {ChangeColumn::before, isPlan ? tr("Before") : tr("Left")},
+                           {ChangeColumn::after, isPlan ? tr("After") : tr("Right")}},
                           this);
     detail_ = makeNote("changeDetail", style::Tone::muted, this);
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -42,10 +42,9 @@ void ChangeTable::showPlaceholder(const QString& icon, const QString& title, con
 }
 
 void ChangeTable::showSelected() {
-    bool isSelected = false;
-    const std::size_t index = card_->key().section(u'.', 0, 0).toULong(&isSelected);
-    isSelected = isSelected && index < changes_.size();
-    detail_->setText(isSelected ? changeText(changes_[index], mode_) : QString());
+    const auto key = card_->key().as<ChangeRowKey>();
+    const bool isSelected = key && key->change < changes_.size();
+    detail_->setText(isSelected ? changeText(changes_[key->change], mode_) : QString());
     detail_->setVisible(isSelected);
 }
 

@@ -56,10 +56,14 @@ CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, 
     bar_->setAccessibleName(tr("Progress"));
     figures_ = withName(addText({}, style::Tone::muted), "figures");
     problem_ = withName(addText({}, style::Tone::warning), "copyProblem");
-    topics_ = new TableCard(
-        u"copiedTopics"_s, tr("Topics"),
-        {{tr("Topic")}, {tr("Progress")}, {tr("Records written"), true}, {tr("Verification")}}, this);
-    topics_->table().setItemDelegateForColumn(1, new FractionDelegate(topics_));
+    topics_ = new TableCard(u"copiedTopics"_s, tr("Topics"),
+                            {{CopyProgressColumn::topic, tr("Topic")},
+                             {CopyProgressColumn::progress, tr("Progress")},
+                             {CopyProgressColumn::recordsWritten, tr("Records written"), true},
+                             {CopyProgressColumn::verification, tr("Verification")}},
+                            this);
+    topics_->table().setItemDelegateForColumn(columnIndex(CopyProgressColumn::progress),
+                                              new FractionDelegate(topics_));
     body().addWidget(topics_, 1);
     body().addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
     addDialogHelp(*this, u"migration"_s);

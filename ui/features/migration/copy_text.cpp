@@ -160,11 +160,13 @@ std::vector<Line> copyTopicLines(const api::CopyProgress& progress) {
         const QString offsets =
             CopyText::tr("%1 of %2 offsets")
                 .arg(format::number(topic.offsets_done), format::number(topic.offsets_total));
-        lines.push_back({qt(topic.topic),
-                         {{qt(topic.topic), {}, qt(topic.topic)},
-                          {format::percent(fraction), fraction, offsets},
-                          countCell(topic.records),
-                          verificationCell(topic)}});
+
+        Line line(qt(topic.topic));
+        line[CopyProgressColumn::topic] = {qt(topic.topic), {}, qt(topic.topic)};
+        line[CopyProgressColumn::progress] = {format::percent(fraction), fraction, offsets};
+        line[CopyProgressColumn::recordsWritten] = countCell(topic.records);
+        line[CopyProgressColumn::verification] = verificationCell(topic);
+        lines.push_back(std::move(line));
     }
     return lines;
 }

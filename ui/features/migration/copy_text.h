@@ -8,6 +8,8 @@
 
 namespace ui {
 
+enum class CopyProgressColumn { topic, progress, recordsWritten, verification };
+
 struct CopyRequest {
     QString sourceName, targetName; ///< For display.
     api::ClusterRef source, target;
@@ -39,7 +41,7 @@ QString copyStatusText(const api::CopyProgress& progress);
 /// "42 % · 1.2 GiB written · 41.8 MB/s · about 12 s left".
 QString copyFiguresText(const api::CopyProgress& progress, std::optional<std::int64_t> remainingMs);
 int countDifferingTopics(const api::CopyProgress& progress);
-/// Rows with the cells topic, progress, records and verification. The progress cell's `order` is a fraction.
+/// Rows with the cells of CopyProgressColumn. The progress cell's `order` is a fraction.
 std::vector<Line> copyTopicLines(const api::CopyProgress& progress);
 
 } // namespace ui

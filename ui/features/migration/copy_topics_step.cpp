@@ -20,6 +20,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class CopyTopicColumn { topic, partitions, records, size };
+
 /// The same rule as replication::is_internal_topic.
 bool isNeverCopied(const api::TopicRow& topic) {
     return topic.internal || base::is_never_copied(topic.name);
@@ -28,8 +30,10 @@ bool isNeverCopied(const api::TopicRow& topic) {
 } // namespace
 
 CopyTopicsStep::CopyTopicsStep(QWidget* parent)
-    : QWidget(parent),
-      model_({{tr("Topic")}, {tr("Partitions"), true}, {tr("Records"), true}, {tr("Size"), true}}) {
+    : QWidget(parent), model_({{CopyTopicColumn::topic, tr("Topic")},
+                               {CopyTopicColumn::partitions, tr("Partitions"), true},
+                               {CopyTopicColumn::records, tr("Records"), true},
+                               {CopyTopicColumn::size, tr("Size"), true}}) {
     auto* column = beginColumn(this);
     auto* form = new FormLayout;
     column->addLayout(form);
@@ -95,12 +99,15 @@ void CopyTopicsStep::refresh() {
         if (isNeverCopied(row) || std::ranges::none_of(expressions, matches)) continue;
         const std::int64_t bytes = api::unreplicated_size(source_->rows(), row);
         matching_.push_back({name, row.records, bytes, row.records_unknown, row.size_unknown});
-        lines.push_back({name,
-                         {{name, {}, name},
-                          countCell(row.partitions),
-                          countCell(row.records_unknown ? std::nullopt : std::optional<qint64>(row.records)),
-                          {row.size_unknown ? QString(format::none) : format::bytes(bytes), qint64{bytes},
-                           tr("The size of one replica")}}});
+
+        Line line(name);
+        line[CopyTopicColumn::topic] = {name, {}, name};
+        line[CopyTopicColumn::partitions] = countCell(row.partitions);
+        line[CopyTopicColumn::records] =
+            countCell(row.records_unknown ? std::nullopt : std::optional<qint64>(row.records));
+        line[CopyTopicColumn::size] = {row.size_unknown ? QString(format::none) : format::bytes(bytes),
+                                       qint64{bytes}, tr("The size of one replica")};
+        lines.push_back(std::move(line));
     }
     model_.set(std::move(lines));
     onSelectionChanged();

@@ -154,13 +154,15 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
             mode == ChangeMode::plan && (change.action == ChangeAction::remove || !change.note.empty());
         const auto add = [&](const QString& setting, const QString& before, const QString& after) {
             const auto row = static_cast<qint64>(lines.size());
-            lines.push_back({u"%1.%2"_s.arg(index).arg(row),
-                             {{changeActionName(change.action, mode), row, qt(change.note), isBad},
-                              {resourceTypeName(change.type)},
-                              cellWithToolTip(qt(change.name)),
-                              cellWithToolTip(setting),
-                              cellWithToolTip(before),
-                              cellWithToolTip(after)}});
+
+            Line line(RowKey::of(ChangeRowKey{index, row}));
+            line[ChangeColumn::action] = {changeActionName(change.action, mode), row, qt(change.note), isBad};
+            line[ChangeColumn::type] = {resourceTypeName(change.type)};
+            line[ChangeColumn::name] = cellWithToolTip(qt(change.name));
+            line[ChangeColumn::setting] = cellWithToolTip(setting);
+            line[ChangeColumn::before] = cellWithToolTip(before);
+            line[ChangeColumn::after] = cellWithToolTip(after);
+            lines.push_back(std::move(line));
         };
         if (hasBothSides(change)) {
             for (const api::FieldChange& field : change.fields)

@@ -10,6 +10,14 @@
 
 namespace ui {
 
+enum class ChangeColumn { action, type, name, setting, before, after };
+
+struct ChangeRowKey {
+    std::size_t change = 0; ///< The index in the list of changes.
+    qint64 row = 0;
+    std::strong_ordering operator<=>(const ChangeRowKey&) const = default;
+};
+
 /// Whether changes are the steps of a plan, or the differences between a left and a right side.
 enum class ChangeMode { plan, comparison };
 
@@ -27,8 +35,7 @@ int countChanges(const std::vector<api::ResourceChange>& changes, api::ResourceC
 QString changeCountsText(const std::vector<api::ResourceChange>& changes, ChangeMode mode);
 /// One line with all the fields and the note: "Update: Topic orders (partitions 6 → 12)".
 QString changeText(const api::ResourceChange& change, ChangeMode mode);
-/// Rows with the cells action, type, name, setting, before and after. An update has one row per field. A
-/// row's key is the index of its change, a dot and a number.
+/// Rows with a ChangeRowKey and the cells of ChangeColumn. An update has one row per field.
 std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, ChangeMode mode);
 
 /// One side of a comparison.

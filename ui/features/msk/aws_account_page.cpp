@@ -10,6 +10,19 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class AccountClusterColumn { cluster, state, type, arn };
+enum class AccountWarningColumn { time, apiCall, warning };
+
+struct AccountWarningKey {
+    std::int64_t timeMs = 0;
+    QString text;
+    std::strong_ordering operator<=>(const AccountWarningKey&) const = default;
+};
+
+} // namespace
+
 AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
     QWidget* endpoint = buildEndpoint();
     QVBoxLayout* column = beginPage(this, tr("AWS account"), {endpointSwitch_}, {});
@@ -17,9 +30,16 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
     column->addWidget(endpoint);
     column->addWidget(tabs_ = new QTabWidget(this), 1);
     clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters"),
-                              {{tr("Cluster")}, {tr("State")}, {tr("Type")}, {u"ARN"_s}}, this);
-    warnings_ =
-        new TableCard(u"mskNotes"_s, tr("Warnings"), {{tr("Time")}, {tr("API call")}, {tr("Warning")}}, this);
+                              {{AccountClusterColumn::cluster, tr("Cluster")},
+                               {AccountClusterColumn::state, tr("State")},
+                               {AccountClusterColumn::type, tr("Type")},
+                               {AccountClusterColumn::arn, u"ARN"_s}},
+                              this);
+    warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
+                              {{AccountWarningColumn::time, tr("Time")},
+                               {AccountWarningColumn::apiCall, tr("API call")},
+                               {AccountWarningColumn::warning, tr("Warning")}},
+                              this);
     warnings_->empty().set(u"check"_s, tr("No warnings"),
                            tr("Parameters without effect and IDs that exist only on AWS are listed here."),
                            {});
@@ -109,11 +129,13 @@ void AwsAccountPage::refresh() {
                      std::vector<Line> lines;
                      for (const aws::kafka::Cluster& it : clusters) {
                          const QString id = qt(*it.cluster_arn);
-                         lines.push_back({id,
-                                          {{qt(*it.cluster_name)},
-                                           awsStateCell(*it.state),
-                                           {qt(*it.cluster_type)},
-                                           {id, {}, id}}});
+
+                         Line line(id);
+                         line[AccountClusterColumn::cluster] = {qt(*it.cluster_name)};
+                         line[AccountClusterColumn::state] = awsStateCell(*it.state);
+                         line[AccountClusterColumn::type] = {qt(*it.cluster_type)};
+                         line[AccountClusterColumn::arn] = {id, {}, id};
+                         lines.push_back(std::move(line));
                      }
                      clusters_->set(std::move(lines));
                      tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
@@ -127,8 +149,12 @@ void AwsAccountPage::showAccount(const aws::riparium::Account& account) {
     std::vector<Line> lines;
     for (const aws::riparium::Note& note : *account.notes) {
         const QString text = qt(*note.text);
-        lines.push_back({u"%1 %2"_s.arg(*note.time).arg(text),
-                         {timeCell(*note.time), {qt(*note.operation_)}, {text, {}, text}}});
+
+        Line line(RowKey::of(AccountWarningKey{*note.time, text}));
+        line[AccountWarningColumn::time] = timeCell(*note.time);
+        line[AccountWarningColumn::apiCall] = {qt(*note.operation_)};
+        line[AccountWarningColumn::warning] = {text, {}, text};
+        lines.push_back(std::move(line));
     }
     tabs_->setTabText(tabs_->indexOf(warnings_),
                       tr("Warnings") + (lines.empty() ? QString() : u" %1"_s.arg(lines.size())));

@@ -9,8 +9,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString revisionKey(const QString& arn, qint64 number) {
-    return u"%1 %2"_s.arg(arn).arg(number, 2, 10, QChar(u'0'));
+enum class RevisionColumn { configuration, revision, created, thisCluster };
+
+struct RevisionKey {
+    QString arn;
+    qint64 number = 0;
+    std::strong_ordering operator<=>(const RevisionKey&) const = default;
+};
+
+RowKey revisionKey(const QString& arn, qint64 number) {
+    return RowKey::of(RevisionKey{arn, number});
 }
 
 } // namespace
@@ -57,11 +65,13 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
         makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
     QVBoxLayout* column = beginTab(this);
     column->addLayout(lineOf({}, {delete_, reviseButton_, apply_, add}));
-    column->addWidget(
-        list_ = new TableCard(
-            u"mskConfigurations"_s, tr("Configurations"),
-            {{tr("Configuration")}, {tr("Revision"), true}, {tr("Created")}, {tr("This cluster")}}, this),
-        1);
+    column->addWidget(list_ = new TableCard(u"mskConfigurations"_s, tr("Configurations"),
+                                            {{RevisionColumn::configuration, tr("Configuration")},
+                                             {RevisionColumn::revision, tr("Revision"), true},
+                                             {RevisionColumn::created, tr("Created")},
+                                             {RevisionColumn::thisCluster, tr("This cluster")}},
+                                            this),
+                      1);
     column->addWidget(text_ = makeCodeEdit(tr("Properties and changes in this revision"), this), 1);
     text_->setReadOnly(true);
     list_->empty().set(u"settings"_s, tr("No configurations"),
@@ -77,7 +87,8 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
         auto before = std::exchange(revisions_, {});
         for (const aws::kafka::Configuration& it : *response.configurations)
             for (qint64 number = 1; number <= *it.latest_revision->revision; ++number) {
-                const QString arn = qt(*it.arn), key = revisionKey(arn, number);
+                const QString arn = qt(*it.arn);
+                const RowKey key = revisionKey(arn, number);
                 revisions_[key] = {qt(*it.name), arn, number, before[key].description};
                 if (before[key].description.is_set()) continue; // Revisions are immutable.
                 page_.callAws(aws::kafka::DescribeConfigurationRevision{*it.arn, number},
@@ -99,13 +110,15 @@ bool ConfigurationsTab::isInUse(const Revision& revision) const {
 void ConfigurationsTab::showLines() {
     std::vector<Line> lines;
     for (const auto& [key, it] : revisions_)
-        if (it.description.is_set())
-            lines.push_back({key,
-                             {{it.name, key, it.arn},
-                              {QString::number(it.number), it.number},
-                              timeCell(it.description->creation_time->ms),
-                              {isInUse(it) ? tr("in use") : QString()}}});
-    const QString last = lines.empty() ? QString() : lines.back().key;
+        if (it.description.is_set()) {
+            Line line(key);
+            line[RevisionColumn::configuration] = {it.name, qint64(lines.size()), it.arn};
+            line[RevisionColumn::revision] = {QString::number(it.number), it.number};
+            line[RevisionColumn::created] = timeCell(it.description->creation_time->ms);
+            line[RevisionColumn::thisCluster] = {isInUse(it) ? tr("in use") : QString()};
+            lines.push_back(std::move(line));
+        }
+    const RowKey last = lines.empty() ? RowKey() : lines.back().key;
     list_->set(std::move(lines));
     if (list_->key().isEmpty()) list_->select(last);
     showSelected();

@@ -28,7 +28,7 @@ private:
 
     AccountPage& page_;
     aws::kafka::Cluster clusterInfo_;
-    std::map<QString, Revision> revisions_; ///< Keyed by "<ARN> <revision number>".
+    std::map<RowKey, Revision> revisions_; ///< In order of ARN and revision number.
     TableCard* list_;
     QPlainTextEdit* text_;
     QPushButton *reviseButton_, *apply_, *delete_;

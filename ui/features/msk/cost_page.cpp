@@ -12,6 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class BillColumn { option, item, quantity, rate, cost };
+enum class RateColumn { item, rate, source };
+
+struct BillKey {
+    QString option;
+    QString item;
+    std::strong_ordering operator<=>(const BillKey&) const = default;
+};
+
 struct ComparedOption {
     QString key, title; ///< `key` is the option's member in the response of GetCost.
     aws::riparium::CostEstimate estimate;
@@ -93,7 +102,8 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     followerFetching_ = new QCheckBox(tr("Follower fetching"), this);
     followerFetching_->setToolTip(tr("Consumers read in their own AZ (client.rack)"));
     edit_ = makeButton(tr("Set rate…"), "setRate", this, [this] {
-        editRate((rateTable_->isVisible() ? rateTable_ : bill_)->key().section(u'/', -1));
+        const BillKey billed = bill_->key().as<BillKey>().value_or(BillKey());
+        editRate(rateTable_->isVisible() ? rateTable_->key().name() : billed.item);
     });
     QVBoxLayout* column =
         beginPage(this, tr("Cost"), {brokerType_, replication_, followerFetching_}, {edit_});
@@ -104,11 +114,18 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     noteLabel_->setWordWrap(true);
     auto* tabs = new QTabWidget(this);
     tabs->setDocumentMode(true);
-    bill_ = new TableCard(
-        u"bill"_s, tr("Bill"),
-        {{tr("Option")}, {tr("Item")}, {tr("Quantity"), true}, {tr("Rate"), true}, {tr("Cost"), true}}, tabs);
-    rateTable_ =
-        new TableCard(u"rates"_s, tr("Rates"), {{tr("Item")}, {tr("Rate"), true}, {tr("Source")}}, tabs);
+    bill_ = new TableCard(u"bill"_s, tr("Bill"),
+                          {{BillColumn::option, tr("Option")},
+                           {BillColumn::item, tr("Item")},
+                           {BillColumn::quantity, tr("Quantity"), true},
+                           {BillColumn::rate, tr("Rate"), true},
+                           {BillColumn::cost, tr("Cost"), true}},
+                          tabs);
+    rateTable_ = new TableCard(u"rates"_s, tr("Rates"),
+                               {{RateColumn::item, tr("Item")},
+                                {RateColumn::rate, tr("Rate"), true},
+                                {RateColumn::source, tr("Source")}},
+                               tabs);
     chart_ =
         new TimeChart(tr("Projected monthly cost over time"),
                       {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, tabs);
@@ -171,8 +188,12 @@ void CostPage::showRates(const aws::riparium::RateList& response) {
     for (const auto& it : *response.rates) {
         const QString item = qt(*it.item);
         rates_[item] = it.rate;
-        lines.push_back(
-            {item, {{itemText(item), qint64(lines.size())}, rateCell(it.rate), {rateSourceText(it)}}});
+
+        Line line(item);
+        line[RateColumn::item] = {itemText(item), qint64(lines.size())};
+        line[RateColumn::rate] = rateCell(it.rate);
+        line[RateColumn::source] = {rateSourceText(it)};
+        lines.push_back(std::move(line));
         if (item.contains(u'.')) types.emplaceBack(item, item);
     }
     rateTable_->set(std::move(lines));
@@ -223,14 +244,16 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
             const QString item = qt(*it.item);
             const double quantity = *it.quantity, amount = quantity * *it.rate;
             const bool known = it.rate.is_set() || quantity == 0;
-            lines.push_back({option.key + u'/' + item,
-                             {{option.title, qint64(lines.size())},
-                              {itemText(item)},
-                              {quantity < 100 ? QString::number(quantity, 'f', 2)
-                                              : format::number(std::llround(quantity)),
-                               quantity},
-                              rateCell(it.rate),
-                              {known ? moneyText(amount) : QString(format::none), amount}}});
+
+            Line line(RowKey::of(BillKey{option.key, item}));
+            line[BillColumn::option] = {option.title, qint64(lines.size())};
+            line[BillColumn::item] = {itemText(item)};
+            line[BillColumn::quantity] = {quantity < 100 ? QString::number(quantity, 'f', 2)
+                                                         : format::number(std::llround(quantity)),
+                                          quantity};
+            line[BillColumn::rate] = rateCell(it.rate);
+            line[BillColumn::cost] = {known ? moneyText(amount) : QString(format::none), amount};
+            lines.push_back(std::move(line));
         }
     bill_->set(std::move(lines));
     bill_->ensureSelection();

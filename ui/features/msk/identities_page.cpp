@@ -15,6 +15,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class IdentityColumn { name, type };
+enum class PolicyDecisionColumn { action, decision, policy };
+
 constexpr auto defaultPolicyName = "kafka";
 constexpr auto accountTrustPolicy =
     R"({"Statement": [{"Effect": "Allow", "Principal": {"AWS": "000000000000"}, )"
@@ -79,7 +82,8 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     column->addWidget(enforcementNote_ = new QLabel(this));
     enforcementNote_->setWordWrap(true);
     style::setTone(enforcementNote_, style::Tone::muted);
-    list_ = new TableCard(u"identities"_s, tr("IAM users and roles"), {{tr("Name")}, {tr("Type")}}, this);
+    list_ = new TableCard(u"identities"_s, tr("IAM users and roles"),
+                          {{IdentityColumn::name, tr("Name")}, {IdentityColumn::type, tr("Type")}}, this);
     list_->empty().set(u"lock"_s, tr("No users or roles"),
                        tr("Their policies control what IAM clients can do."), tr("Add…"));
     tabs_->setDocumentMode(true);
@@ -91,7 +95,7 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
     onSelectionChanged();
     Drafts::of(cluster).registerEditor(
         this, u"iam"_s,
-        [this] { return std::pair(list_->key().isEmpty() ? arnToSelect_ : list_->key(), drafts_); },
+        [this] { return std::pair(list_->key().isEmpty() ? arnToSelect_ : list_->key().name(), drafts_); },
         [this](const auto& draft) { std::tie(arnToSelect_, drafts_) = draft; });
 }
 
@@ -141,7 +145,10 @@ QWidget* IdentitiesPage::buildSimulator() {
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(names);
     column->addWidget(decisions_ = new TableCard(u"decisions"_s, tr("Policy simulator"),
-                                                 {{tr("Action")}, {tr("Decision")}, {tr("Policy")}}, tab),
+                                                 {{PolicyDecisionColumn::action, tr("Action")},
+                                                  {PolicyDecisionColumn::decision, tr("Decision")},
+                                                  {PolicyDecisionColumn::policy, tr("Policy")}},
+                                                 tab),
                       1);
     decisions_->empty().set(u"lock"_s, tr("Loading…"), {}, {});
     return tab;
@@ -175,7 +182,11 @@ void IdentitiesPage::showIdentities(const std::vector<aws::riparium::Identity>& 
     QString fresh;
     for (const auto& it : identities) {
         const QString arn = qt(*it.arn);
-        lines.push_back({arn, {{qt(*it.name), {}, arn}, {*it.kind == "Role" ? tr("role") : tr("user")}}});
+
+        Line line(arn);
+        line[IdentityColumn::name] = {qt(*it.name), {}, arn};
+        line[IdentityColumn::type] = {*it.kind == "Role" ? tr("role") : tr("user")};
+        lines.push_back(std::move(line));
         if (fresh.isEmpty() || arn == arnToSelect_) fresh = arn;
     }
     list_->set(std::move(lines));
@@ -185,7 +196,7 @@ void IdentitiesPage::showIdentities(const std::vector<aws::riparium::Identity>& 
 
 aws::riparium::Identity IdentitiesPage::selected() const {
     for (const auto& it : identities_)
-        if (qt(*it.arn) == list_->key()) return it;
+        if (qt(*it.arn) == list_->key().name()) return it;
     return {};
 }
 
@@ -208,7 +219,7 @@ void IdentitiesPage::onSelectionChanged() {
 }
 
 void IdentitiesPage::showPolicy() {
-    const QString key = list_->key() + u' ' + qt(policy_->text());
+    const PolicyKey key{list_->key().name(), qt(policy_->text())};
     openPolicyKey_ = key;
     const QString text = drafts_.contains(key) ? drafts_[key] : formattedPolicy(storedPolicy());
     if (text != editor_->toPlainText()) editor_->setPlainText(text);
@@ -252,7 +263,7 @@ void IdentitiesPage::simulate() {
                                      ? qt(arn())
                                      : qt(arn()).replace(":cluster/"_L1, u':' + kind + u'/') + u'/' +
                                            (kind == "topic"_L1 ? topic_ : group_)->text();
-        aws::iam::SimulatePrincipalPolicy in{.policy_source_arn = list_->key().toStdString(),
+        aws::iam::SimulatePrincipalPolicy in{.policy_source_arn = list_->key().name().toStdString(),
                                              .action_names = {*action.name},
                                              .resource_arns = std::vector{resource.toStdString()}};
         if (!clusterPolicy_.isEmpty()) in.resource_policy = clusterPolicy_.toStdString();
@@ -262,13 +273,15 @@ void IdentitiesPage::simulate() {
             const auto& matched = *result.matched_statements;
             const QString decision = qt(*result.eval_decision),
                           by = matched.empty() ? QString() : qt(*matched[0].source_policy_id);
-            lines->push_back(
-                {name,
-                 {{name.section(u':', 1), qint64(lines->size()), resource},
-                  decision == "allowed"_L1        ? pillCell(tr("allowed"), style::colors().ok)
-                  : decision == "explicitDeny"_L1 ? pillCell(tr("explicit deny"), style::colors().bad)
-                                                  : pillCell(tr("implicit deny"), style::colors().neutral),
-                  {by, {}, by}}});
+
+            Line line(name);
+            line[PolicyDecisionColumn::action] = {name.section(u':', 1), qint64(lines->size()), resource};
+            line[PolicyDecisionColumn::decision] =
+                decision == "allowed"_L1        ? pillCell(tr("allowed"), style::colors().ok)
+                : decision == "explicitDeny"_L1 ? pillCell(tr("explicit deny"), style::colors().bad)
+                                                : pillCell(tr("implicit deny"), style::colors().neutral);
+            line[PolicyDecisionColumn::policy] = {by, {}, by};
+            lines->push_back(std::move(line));
             if (lines->size() == actions_.size()) decisions_->set(*lines);
         });
     }

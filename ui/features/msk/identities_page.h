@@ -13,6 +13,12 @@ public:
     explicit IdentitiesPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
 private:
+    struct PolicyKey {
+        QString identityArn;
+        QString name;
+        std::strong_ordering operator<=>(const PolicyKey&) const = default;
+    };
+
     void refresh() override;
     QWidget* buildPolicy();
     QWidget* buildSimulator();
@@ -32,9 +38,9 @@ private:
     std::vector<aws::riparium::Identity> identities_;
     std::vector<aws::riparium::ClusterAction> actions_;
     QString endpoint_, clusterPolicy_;
-    QString arnToSelect_;               ///< The ARN of the new identity to select.
-    QString openPolicyKey_;             ///< Key of the open policy: "<ARN> <policy name>".
-    std::map<QString, QString> drafts_; ///< Unsaved policy text, by policy key.
+    QString arnToSelect_; ///< The ARN of the new identity to select.
+    PolicyKey openPolicyKey_;
+    std::map<PolicyKey, QString> drafts_; ///< Unsaved policy text, by policy key.
     TableCard *list_, *decisions_;
     QTabWidget* tabs_;
     Choice* policy_;

@@ -12,6 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class MskOperationColumn { started, operation, state, steps };
+enum class MskTagColumn { key, value };
+
 struct MskFactGroup {
     QString title;
     QList<std::pair<QString, QString>> facts; ///< A label and a path in the DescribeClusterV2 response.
@@ -126,7 +129,11 @@ QWidget* MskPage::buildSummary() {
 QWidget* MskPage::buildOperations() {
     auto* tab = new QWidget(this);
     operations_ = new TableCard(u"mskOperations"_s, tr("Operations"),
-                                {{tr("Started")}, {tr("Operation")}, {tr("State")}, {tr("Steps")}}, tab);
+                                {{MskOperationColumn::started, tr("Started")},
+                                 {MskOperationColumn::operation, tr("Operation")},
+                                 {MskOperationColumn::state, tr("State")},
+                                 {MskOperationColumn::steps, tr("Steps")}},
+                                tab);
     operations_->empty().set(u"log"_s, tr("No operations yet"),
                              tr("Updates through the API appear here, such as adding brokers, applying a "
                                 "configuration or a reboot."),
@@ -141,7 +148,10 @@ QWidget* MskPage::buildTags() {
     removeTag_ = makeButton(tr("Remove"), "removeTag", tab, [this] { removeTag(); });
     column->addLayout(
         lineOf({}, {removeTag_, makeButton(tr("Add tag…"), "addTag", tab, [this] { addTag(); })}));
-    column->addWidget(tags_ = new TableCard(u"mskTags"_s, tr("Tags"), {{tr("Key")}, {tr("Value")}}, tab), 1);
+    column->addWidget(
+        tags_ = new TableCard(u"mskTags"_s, tr("Tags"),
+                              {{MskTagColumn::key, tr("Key")}, {MskTagColumn::value, tr("Value")}}, tab),
+        1);
     tags_->empty().set(u"info"_s, tr("No tags"), tr("Tags are included in every export."), {});
     const auto follow = [this] {
         enableUnless(removeTag_, tags_->key().isEmpty() ? tr("Select a tag first.") : QString());
@@ -208,7 +218,12 @@ void MskPage::showCluster() {
     }
     for (const auto& [card, isShown] : hasFacts) card->setVisible(isShown);
     std::vector<Line> tagged;
-    for (const auto& [key, value] : *clusterInfo_.tags) tagged.push_back({qt(key), {{qt(key)}, {qt(value)}}});
+    for (const auto& [key, value] : *clusterInfo_.tags) {
+        Line line(qt(key));
+        line[MskTagColumn::key] = {qt(key)};
+        line[MskTagColumn::value] = {qt(value)};
+        tagged.push_back(std::move(line));
+    }
     tags_->set(std::move(tagged));
 }
 
@@ -250,11 +265,14 @@ void MskPage::showOperations(const aws::kafka::ListClusterOperations::Response& 
         }
         const QString error = qt(*it.error_info->error_string),
                       details = error.isEmpty() ? steps.join(u"  "_s) : error;
-        lines.push_back({qt(*it.operation_arn),
-                         {timeCell(it.creation_time->ms),
-                          {awsConstantText(qt(*it.operation_type)), {}, qt(*it.operation_type)},
-                          awsStateCell(*it.operation_state),
-                          {details, {}, details, !error.isEmpty()}}});
+
+        Line line(qt(*it.operation_arn));
+        line[MskOperationColumn::started] = timeCell(it.creation_time->ms);
+        line[MskOperationColumn::operation] = {
+            awsConstantText(qt(*it.operation_type)), {}, qt(*it.operation_type)};
+        line[MskOperationColumn::state] = awsStateCell(*it.operation_state);
+        line[MskOperationColumn::steps] = {details, {}, details, !error.isEmpty()};
+        lines.push_back(std::move(line));
     }
     operations_->set(std::move(lines));
 }
@@ -270,7 +288,7 @@ void MskPage::addTag() {
 }
 
 void MskPage::removeTag() {
-    const std::string key = tags_->key().toStdString();
+    const std::string key = tags_->key().name().toStdString();
     const aws::kafka::TagResource again{arn(), {{key, clusterInfo_.tags.edit()[key]}}};
     change(aws::kafka::UntagResource{arn(), {key}}, [this, key, again](const auto&) {
         banner().showMessage(Banner::Kind::info, tr("Removed tag %1.").arg(qt(key)), tr("Undo"),

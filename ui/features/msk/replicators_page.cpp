@@ -12,6 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ReplicatorColumn { replicator, state, source, target, lag, created };
+enum class ReplicatorDetailColumn { property, value };
+
 /// The name in "arn:aws:kafka:REGION:ACCOUNT:cluster/NAME/UUID".
 LineCell replicatorClusterCell(const ReplicatorDescription& replicator, const QString& side) {
     const QString arn = replicatorClusterArn(replicator, side);
@@ -34,7 +37,11 @@ std::vector<Line> replicatorDetailLines(const ReplicatorDescription& replicator)
     std::vector<Line> lines;
     const auto add = [&lines](const QString& title, const auto& member) {
         const QString text = valueText(member.is_set() ? boost::json::value_from(*member) : base::Json());
-        lines.push_back({title, {{title, qint64(lines.size())}, {text, {}, text}}});
+
+        Line line(title);
+        line[ReplicatorDetailColumn::property] = {title, qint64(lines.size())};
+        line[ReplicatorDetailColumn::value] = {text, {}, text};
+        lines.push_back(std::move(line));
     };
     const auto info = replicationInfoOf(replicator);
     const auto& topics = *info.topic_replication;
@@ -83,12 +90,12 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     QVBoxLayout* column = beginPage(this, u"MSK Replicator"_s, {}, {delete_, edit_, create_});
     column->addWidget(&banner());
     list_ = new TableCard(u"replicators"_s, tr("Replicators"),
-                          {{tr("Replicator")},
-                           {tr("State")},
-                           {tr("Source")},
-                           {tr("Target")},
-                           {tr("Lag"), true},
-                           {tr("Created")}},
+                          {{ReplicatorColumn::replicator, tr("Replicator")},
+                           {ReplicatorColumn::state, tr("State")},
+                           {ReplicatorColumn::source, tr("Source")},
+                           {ReplicatorColumn::target, tr("Target")},
+                           {ReplicatorColumn::lag, tr("Lag"), true},
+                           {ReplicatorColumn::created, tr("Created")}},
                           this);
     list_->empty().set(
         u"cloud"_s, tr("No replicators"),
@@ -103,7 +110,9 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     stateReason_->setTextFormat(Qt::PlainText);
     stateReason_->setWordWrap(true);
     column->addWidget(details_ = new TableCard(u"replicatorDetails"_s, tr("Replicator details"),
-                                               {{tr("Property")}, {tr("Value")}}, this),
+                                               {{ReplicatorDetailColumn::property, tr("Property")},
+                                                {ReplicatorDetailColumn::value, tr("Value")}},
+                                               this),
                       3);
     connect(list_, &TableCard::selectionChanged, this, &ReplicatorsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
@@ -152,18 +161,20 @@ void ReplicatorsPage::showList() {
         if (!it.replicator_arn.is_set()) continue;
         const QString reason = qt(*it.state_info->message), state = qt(*it.replicator_state);
         const bool isStalled = !reason.isEmpty() && state != "FAILED"_L1;
-        lines.push_back(
-            {key,
-             {{qt(*it.replicator_name), {}, key},
-              pillCell(isStalled ? tr("%1, with a problem").arg(state) : state,
-                       isStalled ? style::colors().warning : *awsStateCell(*it.replicator_state).pill,
-                       reason),
-              replicatorClusterCell(it, u"source"_s),
-              replicatorClusterCell(it, u"target"_s),
-              countCell(replicator.lag, tr("MessageLag: the offsets that have not been copied yet")),
-              timeCell(it.creation_time->ms)}});
+
+        Line line(key);
+        line[ReplicatorColumn::replicator] = {qt(*it.replicator_name), {}, key};
+        line[ReplicatorColumn::state] =
+            pillCell(isStalled ? tr("%1, with a problem").arg(state) : state,
+                     isStalled ? style::colors().warning : *awsStateCell(*it.replicator_state).pill, reason);
+        line[ReplicatorColumn::source] = replicatorClusterCell(it, u"source"_s);
+        line[ReplicatorColumn::target] = replicatorClusterCell(it, u"target"_s);
+        line[ReplicatorColumn::lag] =
+            countCell(replicator.lag, tr("MessageLag: the offsets that have not been copied yet"));
+        line[ReplicatorColumn::created] = timeCell(it.creation_time->ms);
+        lines.push_back(std::move(line));
     }
-    const bool createdIsListed = std::ranges::count(lines, createdArn_, &Line::key) > 0;
+    const bool createdIsListed = std::ranges::count(lines, RowKey(createdArn_), &Line::key) > 0;
     list_->set(std::move(lines));
     if (createdIsListed) list_->select(std::exchange(createdArn_, {}));
     list_->ensureSelection();
@@ -171,7 +182,7 @@ void ReplicatorsPage::showList() {
 }
 
 const ReplicatorsPage::Replicator* ReplicatorsPage::selected() const {
-    const auto found = replicators_.find(list_->key());
+    const auto found = replicators_.find(list_->key().name());
     return found == replicators_.end() ? nullptr : &found->second;
 }
 
@@ -200,8 +211,9 @@ void ReplicatorsPage::confirmDelete() {
         new DialogFrame(tr("Delete %1").arg(qt(*it->description.replicator_name)),
                         tr("Replication stops. The topics and records that were copied stay on the target."),
                         window()),
-        tr("Delete"),
-        [key = list_->key()] { return aws::kafka::DeleteReplicator{.replicator_arn = key.toStdString()}; });
+        tr("Delete"), [key = list_->key().name()] {
+            return aws::kafka::DeleteReplicator{.replicator_arn = key.toStdString()};
+        });
 }
 
 } // namespace ui

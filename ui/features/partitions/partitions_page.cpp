@@ -1,6 +1,7 @@
 #include "ui/features/partitions/partitions_page.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/core/widgets/wrap_layout.h"
@@ -247,7 +248,8 @@ void PartitionsPage::refresh() {
         matrix_->setCurrent(selectedKey_);
     }
     if (filter_.rowCount() > 0) {
-        if (!table_->currentIndex().isValid() && !selectedKey_) table_->setCurrentIndex(filter_.index(0, 0));
+        if (!table_->currentIndex().isValid() && !selectedKey_)
+            table_->setCurrentIndex(filter_.index(0, firstColumn));
         return;
     }
     if (all > 0)
@@ -343,7 +345,7 @@ void PartitionsPage::choose(const api::PartitionKey& key) {
     detail_->setPartition(selectedKey_);
     matrix_->setCurrent(selectedKey_);
     const int row = model_.rowOf(key);
-    const QModelIndex at = row < 0 ? QModelIndex() : filter_.mapFromSource(model_.index(row, 0));
+    const QModelIndex at = row < 0 ? QModelIndex() : filter_.mapFromSource(model_.index(row, firstColumn));
     if (!at.isValid()) return;
     table_->setCurrentIndex(at);
     table_->scrollTo(at);

@@ -5,6 +5,7 @@
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/panes/dialog_frame.h"
 #include <algorithm>
 
@@ -45,8 +46,8 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
 
 void PartitionsTab::choose(int partition) {
     for (int row = 0; row < filter_.rowCount(); ++row)
-        if (model_.row(filter_.mapToSource(filter_.index(row, 0)).row()).key.partition == partition)
-            table_->setCurrentIndex(filter_.index(row, 0));
+        if (model_.row(filter_.mapToSource(filter_.index(row, firstColumn)).row()).key.partition == partition)
+            table_->setCurrentIndex(filter_.index(row, firstColumn));
 }
 
 int PartitionsTab::unhealthy() const {

@@ -15,6 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class BatchRecordColumn { partition, offset, key, value };
+
 LineCell eventBytesCell(const QByteArray& bytes) {
     return {cellText(base::as_bytes(std::string_view(bytes.constData(), std::size_t(bytes.size()))))};
 }
@@ -52,7 +54,11 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
     showStatus(qt(batch.error), style::Tone::bad);
     body().addWidget(tabs_ = new QTabWidget(this), 1);
     records_ = new TableCard(u"batchRecords"_s, tr("Records"),
-                             {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}}, this);
+                             {{BatchRecordColumn::partition, tr("Partition")},
+                              {BatchRecordColumn::offset, tr("Offset"), true},
+                              {BatchRecordColumn::key, tr("Key")},
+                              {BatchRecordColumn::value, tr("Value")}},
+                             this);
     tabs_->addTab(records_, tr("Records"));
     tabs_->addTab(eventView_ = new LogTextView(tr("Event"), this), tr("Event"));
     tabs_->addTab(response_ = new LogTextView(tr("Response"), this), tr("Response"));
@@ -74,12 +80,14 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
 void BatchDialog::showBatch(const aws::riparium::BatchContent& response) {
     event_ = qt(*response.event).toUtf8();
     std::vector<Line> lines;
-    for (const EventRecord& it : recordsOfEvent(event_))
-        lines.push_back({QString::number(lines.size()),
-                         {{it.partition, qint64(lines.size())},
-                          idCell(it.offset),
-                          eventBytesCell(it.key),
-                          eventBytesCell(it.value)}});
+    for (const EventRecord& it : recordsOfEvent(event_)) {
+        Line line(lines.size());
+        line[BatchRecordColumn::partition] = {it.partition, qint64(lines.size())};
+        line[BatchRecordColumn::offset] = idCell(it.offset);
+        line[BatchRecordColumn::key] = eventBytesCell(it.key);
+        line[BatchRecordColumn::value] = eventBytesCell(it.value);
+        lines.push_back(std::move(line));
+    }
     records_->set(std::move(lines));
     showPayload(*eventView_, qt(*response.event));
     showPayload(*response_, qt(*response.response));

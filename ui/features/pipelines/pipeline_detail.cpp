@@ -13,6 +13,13 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class PipelineBatchColumn { time, records, size, duration, attempts, offsets, result };
+enum class PipelinePropertyColumn { property, value };
+
+} // namespace
+
 PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     : DetailPane(parent), cluster_(cluster) {
     body()->setSpacing(4);
@@ -26,19 +33,21 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     style::setTone(buffer_, style::Tone::muted);
     body()->addWidget(tabs_ = makeTabs("pipelineTabs", this), 1);
     batches_ = new TableCard(u"pipelineBatches"_s, tr("Batches"),
-                             {{tr("Time")},
-                              {tr("Records"), true},
-                              {tr("Size"), true},
-                              {tr("Duration"), true},
-                              {tr("Attempts"), true},
-                              {tr("Offsets")},
-                              {tr("Result")}},
+                             {{PipelineBatchColumn::time, tr("Time")},
+                              {PipelineBatchColumn::records, tr("Records"), true},
+                              {PipelineBatchColumn::size, tr("Size"), true},
+                              {PipelineBatchColumn::duration, tr("Duration"), true},
+                              {PipelineBatchColumn::attempts, tr("Attempts"), true},
+                              {PipelineBatchColumn::offsets, tr("Offsets")},
+                              {PipelineBatchColumn::result, tr("Result")}},
                              this);
     batches_->empty().set(u"clock"_s, tr("No batches yet"),
                           tr("Produce records to the topic to see them here."), {});
     batches_->empty().setCompact();
-    properties_ =
-        new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}}, this);
+    properties_ = new TableCard(
+        u"pipelineProperties"_s, tr("Properties"),
+        {{PipelinePropertyColumn::property, tr("Property")}, {PipelinePropertyColumn::value, tr("Value")}},
+        this);
     batches_->table().setTextElideMode(Qt::ElideMiddle); // The offsets follow the topic's name.
     tabs_->addTab(batches_, tr("Batches"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
@@ -118,16 +127,19 @@ void PipelineDetail::showBatches() {
     for (const pipelines::BatchSummary& it : pipeline_.batches) {
         const bool failed = !it.error.empty();
         const QString result = failed ? qt(it.error) : it.key.empty() ? tr("Delivered") : qt(it.key);
-        lines.push_back({format::id(it.id),
-                         {{format::clockTime(it.time), qint64(-it.id), format::absoluteTime(it.time)},
-                          countCell(it.records),
-                          {format::bytes(it.bytes), qint64(it.bytes)},
-                          {format::durationMs(it.duration_ms), qint64(it.duration_ms)},
-                          countCell(it.attempts),
-                          {qt(it.offsets), {}, qt(it.offsets)},
-                          {result.section(u'\n', 0, 0), {}, result, failed}}});
+
+        Line line(it.id);
+        line[PipelineBatchColumn::time] = {format::clockTime(it.time), qint64(-it.id),
+                                           format::absoluteTime(it.time)};
+        line[PipelineBatchColumn::records] = countCell(it.records);
+        line[PipelineBatchColumn::size] = {format::bytes(it.bytes), qint64(it.bytes)};
+        line[PipelineBatchColumn::duration] = {format::durationMs(it.duration_ms), qint64(it.duration_ms)};
+        line[PipelineBatchColumn::attempts] = countCell(it.attempts);
+        line[PipelineBatchColumn::offsets] = {qt(it.offsets), {}, qt(it.offsets)};
+        line[PipelineBatchColumn::result] = {result.section(u'\n', 0, 0), {}, result, failed};
+        lines.push_back(std::move(line));
     }
-    const QString newest = lines.empty() ? QString() : lines.back().key;
+    const RowKey newest = lines.empty() ? RowKey() : lines.back().key;
     batches_->set(std::move(lines));
     if (batches_->key().isEmpty()) batches_->select(newest);
 }
@@ -135,7 +147,12 @@ void PipelineDetail::showBatches() {
 void PipelineDetail::showProperties() {
     std::vector<Line> lines;
     const auto add = [&lines](const QString& title, const QString& value) {
-        if (!value.isEmpty()) lines.push_back({title, {{title, qint64(lines.size())}, {value, {}, value}}});
+        if (!value.isEmpty()) {
+            Line line(title);
+            line[PipelinePropertyColumn::property] = {title, qint64(lines.size())};
+            line[PipelinePropertyColumn::value] = {value, {}, value};
+            lines.push_back(std::move(line));
+        }
     };
     add(tr("AWS state"), qt(pipeline_.state));
     add(tr("Source"), pipeline_.source.empty() ? u"Direct PUT"_s : qt(pipeline_.source));
@@ -148,9 +165,10 @@ void PipelineDetail::showProperties() {
 }
 
 const pipelines::BatchSummary* PipelineDetail::selectedBatch() const {
-    if (batches_->key().isEmpty()) return nullptr;
-    const auto found =
-        std::ranges::find(pipeline_.batches, batches_->key().toLongLong(), &pipelines::BatchSummary::id);
+    const std::optional<qint64> id = batches_->key().number();
+    if (!id) return nullptr;
+
+    const auto found = std::ranges::find(pipeline_.batches, *id, &pipelines::BatchSummary::id);
     return found == pipeline_.batches.end() ? nullptr : &*found;
 }
 

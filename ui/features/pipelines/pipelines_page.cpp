@@ -19,6 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class PipelineColumn { pipeline, type, topic, state, lag, delivered, failed };
+
 QString pipelineCount(const ClusterContext& cluster) {
     const PipelineMonitor* monitor = PipelineMonitor::find(cluster);
     if (!monitor || monitor->pipelines().empty()) return {};
@@ -28,15 +30,19 @@ QString pipelineCount(const ClusterContext& cluster) {
 
 Line pipelineLine(const PipelineStatus& it) {
     const QString topics = qtList(it.topics).join(u", "_s);
-    return {qt(it.arn),
-            {{pipelineName(it), {}, qt(it.target)},
-             {it.is_mapping() ? u"Lambda"_s : u"Firehose"_s},
-             {topics, {}, topics},
-             pipelineState(it),
-             countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet")),
-             countCell(it.delivered_records, PipelinesPage::tr("Records since Riparium started")),
-             countCell(it.failed_records,
-                       PipelinesPage::tr("Records that are being retried, or were given up"))}};
+
+    Line line(qt(it.arn));
+    line[PipelineColumn::pipeline] = {pipelineName(it), {}, qt(it.target)};
+    line[PipelineColumn::type] = {it.is_mapping() ? u"Lambda"_s : u"Firehose"_s};
+    line[PipelineColumn::topic] = {topics, {}, topics};
+    line[PipelineColumn::state] = pipelineState(it);
+    line[PipelineColumn::lag] =
+        countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet"));
+    line[PipelineColumn::delivered] =
+        countCell(it.delivered_records, PipelinesPage::tr("Records since Riparium started"));
+    line[PipelineColumn::failed] =
+        countCell(it.failed_records, PipelinesPage::tr("Records that are being retried, or were given up"));
+    return line;
 }
 
 } // namespace
@@ -75,7 +81,7 @@ void addPipelinePanes(PaneRegistry& registry) {
 PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(PipelineMonitor::of(cluster)) {
     toggle_ = makeButton({}, "togglePipeline", this, [this] {
-        if (const PipelineStatus* it = monitor_.pipeline(list_->key()))
+        if (const PipelineStatus* it = monitor_.pipeline(list_->key().name()))
             change({aws::lambda::UpdateEventSourceMapping{.uuid = it->id, .enabled = it->is_disabled()},
                     it->region});
     });
@@ -87,13 +93,13 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {}, {createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
     list_ = new TableCard(u"pipelines"_s, tr("Pipelines"),
-                          {{tr("Pipeline")},
-                           {tr("Type")},
-                           {tr("Topic")},
-                           {tr("State")},
-                           {tr("Lag"), true},
-                           {tr("Delivered"), true},
-                           {tr("Failed"), true}},
+                          {{PipelineColumn::pipeline, tr("Pipeline")},
+                           {PipelineColumn::type, tr("Type")},
+                           {PipelineColumn::topic, tr("Topic")},
+                           {PipelineColumn::state, tr("State")},
+                           {PipelineColumn::lag, tr("Lag"), true},
+                           {PipelineColumn::delivered, tr("Delivered"), true},
+                           {PipelineColumn::failed, tr("Failed"), true}},
                           this);
     detail_ = new PipelineDetail(cluster, this);
     detail_->addActions(
@@ -146,7 +152,7 @@ void PipelinesPage::showList() {
 }
 
 void PipelinesPage::showSelected() {
-    const PipelineStatus* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key().name());
     enableUnless(toggle_, it && !it->is_mapping() ? tr("As on AWS, a Firehose stream cannot be disabled.")
                                                   : QString());
     toggle_->setText(it && it->is_disabled() ? tr("Enable") : tr("Disable"));
@@ -175,7 +181,7 @@ void PipelinesPage::watchCreation(QDialog* dialog) {
 }
 
 void PipelinesPage::edit() {
-    const PipelineStatus* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key().name());
     if (!it) return;
     const auto described = [this, name = pipelineName(*it),
                             sequence = ++editSequence_](const auto& description) {
@@ -193,7 +199,7 @@ void PipelinesPage::edit() {
 }
 
 void PipelinesPage::confirmDelete() {
-    const PipelineStatus* it = monitor_.pipeline(list_->key());
+    const PipelineStatus* it = monitor_.pipeline(list_->key().name());
     if (!it) return;
     const Deletion deletion{
         pipelineName(*it),

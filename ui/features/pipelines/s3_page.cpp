@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class S3ObjectColumn { name, size, lastModified };
+
 /// "a/b/" for "a/b/c" and for "a/b/".
 QString s3FolderOf(const QString& key) {
     return key.left(key.lastIndexOf(u'/') + 1);
@@ -23,7 +25,11 @@ QString s3FolderOf(const QString& key) {
 
 /// A row for a bucket or a folder. These sort before the objects.
 Line s3FolderLine(const QString& key, const QString& name) {
-    return {key, {{name, u'0' + name}, {QString(format::none), -1}, {QString(format::none), 0}}};
+    Line line(key);
+    line[S3ObjectColumn::name] = {name, u'0' + name};
+    line[S3ObjectColumn::size] = {QString(format::none), -1};
+    line[S3ObjectColumn::lastModified] = {QString(format::none), 0};
+    return line;
 }
 
 } // namespace
@@ -41,7 +47,10 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     column->addWidget(banner_ = new Banner(this));
     column->addLayout(filterBar(filter_, {}, {more_}));
     list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
-                          {{tr("Name")}, {tr("Size"), true}, {tr("Last modified")}}, this);
+                          {{S3ObjectColumn::name, tr("Name")},
+                           {S3ObjectColumn::size, tr("Size"), true},
+                           {S3ObjectColumn::lastModified, tr("Last modified")}},
+                          this);
     list_->setFilter(filter_);
     preview_ = new DetailPane(this);
     preview_->body()->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
@@ -120,7 +129,12 @@ void S3Page::addLines(const aws::riparium::ObjectList& response) {
         const QString key = qt(*it.key), name = key.mid(folder_.size());
         const qint64 size = *it.size;
         if (name.isEmpty()) continue; // The marker of the folder itself.
-        lines_.push_back({key, {{name, u'1' + name, key}, {format::bytes(size), size}, timeCell(*it.time)}});
+
+        Line line(key);
+        line[S3ObjectColumn::name] = {name, u'1' + name, key};
+        line[S3ObjectColumn::size] = {format::bytes(size), size};
+        line[S3ObjectColumn::lastModified] = timeCell(*it.time);
+        lines_.push_back(std::move(line));
     }
     nextToken_ = qt(*response.next_token);
 }
@@ -148,7 +162,7 @@ void S3Page::showFailure(const QString& message) {
 }
 
 void S3Page::onSelectionChanged() {
-    const QString key = list_->key();
+    const QString key = list_->key().name();
     if (key.isEmpty() || key == objectKey_) return;
     showObject(bucket_.isEmpty() || key.endsWith(u'/') ? QString() : key);
 }
@@ -182,7 +196,7 @@ void S3Page::showObject(const QString& key) {
 }
 
 void S3Page::activate() {
-    const QString key = list_->key();
+    const QString key = list_->key().name();
     if (bucket_.isEmpty()) return cluster_.go(u"s3"_s, {key});
     if (key.endsWith(u'/')) return cluster_.go(u"s3"_s, {bucket_, key});
     previewText_->setFocus();
@@ -194,7 +208,7 @@ void S3Page::goUp() {
 }
 
 void S3Page::copyUri() {
-    const QString selected = objectKey_.isEmpty() ? list_->key() : objectKey_;
+    const QString selected = objectKey_.isEmpty() ? list_->key().name() : objectKey_;
     const QString uri = bucket_.isEmpty()
                             ? u"s3://%1/"_s.arg(selected)
                             : u"s3://%1/%2"_s.arg(bucket_, selected.isEmpty() ? folder_ : selected);

@@ -11,6 +11,26 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class ThrottledColumn { client, broker, quota, throttleTime };
+
+enum class QuotaColumn { entity, firstLimit };
+
+/// The column of `quotaKeys[index]`.
+QuotaColumn quotaLimitColumn(std::size_t index) {
+    return static_cast<QuotaColumn>(columnIndex(QuotaColumn::firstLimit) + static_cast<int>(index));
+}
+
+struct ThrottledKey {
+    std::int32_t broker = 0;
+    QString client;
+    QString software;
+    std::strong_ordering operator<=>(const ThrottledKey&) const = default;
+};
+
+} // namespace
+
 QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       poller_(new Poller(cluster, *this, [] { return api::DescribeQuotas{}; })) {
@@ -31,12 +51,18 @@ QuotasPage::QuotasPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void QuotasPage::buildTables() {
-    std::vector<LinesModel::Column> columns{{tr("Entity")}};
-    for (const std::string key : quotaKeys) columns.push_back({quotaTitle(key), true});
+    std::vector<LinesModel::Column> columns{{QuotaColumn::entity, tr("Entity")}};
+    for (std::size_t i = 0; i < quotaKeys.size(); ++i) {
+        columns.push_back({quotaLimitColumn(i), quotaTitle(quotaKeys[i]), true});
+    }
+
     list_ = new TableCard(u"quotas"_s, tr("Quotas"), std::move(columns), this);
-    throttled_ = new TableCard(
-        u"quotas-waiting"_s, tr("Throttled clients"),
-        {{tr("Client")}, {tr("Broker"), true}, {tr("Quota")}, {tr("Throttle time"), true}}, this);
+    throttled_ = new TableCard(u"quotas-waiting"_s, tr("Throttled clients"),
+                               {{ThrottledColumn::client, tr("Client")},
+                                {ThrottledColumn::broker, tr("Broker"), true},
+                                {ThrottledColumn::quota, tr("Quota")},
+                                {ThrottledColumn::throttleTime, tr("Throttle time"), true}},
+                               this);
     throttled_->showTitle();
     throttled_->empty().offer(u"check"_s, {}, tr("No client is throttled."));
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -60,11 +86,15 @@ void QuotasPage::showThrottled() {
             if (client.throttle_ms <= 0) continue;
             const QString name = client.client_id.empty() ? tr("(no client.id)") : qt(client.client_id);
             const QString software = qt(client.software + ' ' + client.software_version);
-            lines.push_back({u"%1/%2/%3"_s.arg(key.id).arg(name, software),
-                             {{name, {}, software.trimmed()},
-                              {QString::number(key.id), key.id, {}},
-                              {quotaTitle(client.throttled_by), {}, quotaHelp(client.throttled_by)},
-                              {format::durationMs(client.throttle_ms), client.throttle_ms, {}}}});
+
+            Line line(RowKey::of(ThrottledKey{key.id, name, software}));
+            line[ThrottledColumn::client] = {name, {}, software.trimmed()};
+            line[ThrottledColumn::broker] = {QString::number(key.id), key.id};
+            line[ThrottledColumn::quota] = {
+                quotaTitle(client.throttled_by), {}, quotaHelp(client.throttled_by)};
+            line[ThrottledColumn::throttleTime] = {format::durationMs(client.throttle_ms),
+                                                   client.throttle_ms};
+            lines.push_back(std::move(line));
         }
     std::ranges::sort(lines, {}, &Line::key);
     throttled_->setVisible(cluster_.isRunning() && !cluster_.isExternal() &&
@@ -74,21 +104,23 @@ void QuotasPage::showThrottled() {
 
 const api::Quota* QuotasPage::current() const {
     for (const api::Quota& quota : quotas_)
-        if (quotaEntityText(quota.owner) == list_->key()) return &quota;
+        if (RowKey::of(quota.owner) == list_->key()) return &quota;
     return nullptr;
 }
 
 void QuotasPage::refresh() {
     std::vector<Line> lines;
     for (const api::Quota& quota : quotas_) {
-        const QString entityText = quotaEntityText(quota.owner);
-        Line line{entityText, {{entityText, {}, {}}}};
-        for (const std::string key : quotaKeys) {
+        Line line(RowKey::of(quota.owner));
+        line[QuotaColumn::entity] = {quotaEntityText(quota.owner)};
+
+        for (std::size_t i = 0; i < quotaKeys.size(); ++i) {
+            const std::string key = quotaKeys[i];
             const auto limit = quota.limits.find(key);
             if (limit == quota.limits.end())
-                line.cells.push_back({QString(format::none), -1, {}});
+                line[quotaLimitColumn(i)] = {QString(format::none), -1, {}};
             else
-                line.cells.push_back({quotaText(key, limit->second), limit->second, quotaHelp(key)});
+                line[quotaLimitColumn(i)] = {quotaText(key, limit->second), limit->second, quotaHelp(key)};
         }
         lines.push_back(std::move(line));
     }

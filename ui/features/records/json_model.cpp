@@ -102,7 +102,7 @@ QModelIndex JsonModel::parent(const QModelIndex& child) const {
 }
 
 int JsonModel::rowCount(const QModelIndex& parent) const {
-    if (!tree_ || parent.column() > 0) return 0;
+    if (!tree_ || parent.column() > nameColumn) return 0;
     if (!parent.isValid()) return 1;
     return static_cast<int>(tree_->node(static_cast<std::uint32_t>(parent.internalId())).child_count);
 }

@@ -40,7 +40,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    QModelIndex indexOf(std::uint32_t node, int column = 0) const;
+    QModelIndex indexOf(std::uint32_t node, int column = nameColumn) const;
     QString valueText(std::uint32_t node) const;
     QString noteText(std::uint32_t node) const;
 

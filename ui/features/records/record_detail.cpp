@@ -31,6 +31,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum HeaderColumn { headerNameColumn, headerValueColumn, headerColumnCount };
+
 /// Longer texts get line breaks, because laying out a multi-megabyte line would freeze the window.
 constexpr qsizetype longText = 1 << 20, longLine = 16 << 10;
 
@@ -125,7 +127,7 @@ void RecordDetail::sizeColumns() {
     tree_->setIndentation((narrow ? 2 : 3) * unit);
     tree_->setColumnWidth(JsonModel::nameColumn, nameWidth);
     tree_->setColumnWidth(JsonModel::valueColumn, 44 * unit);
-    headers_->setColumnWidth(0, nameWidth);
+    headers_->setColumnWidth(headerNameColumn, nameWidth);
 }
 
 void RecordDetail::buildTabs() {
@@ -159,7 +161,7 @@ void RecordDetail::buildTabs() {
     text_->setFrameShape(QFrame::NoFrame);
     text_->setAccessibleName(tr("The record as text"));
     hex_ = new HexView(this);
-    headers_ = new QTableWidget(0, 2, this);
+    headers_ = new QTableWidget(0, headerColumnCount, this);
     headers_->setHorizontalHeaderLabels({tr("Header"), tr("Value")});
     headers_->verticalHeader()->hide();
     headers_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
@@ -420,8 +422,8 @@ void RecordDetail::showHeaders() {
         name->setFont(style::font(style::Text::mono));
         value->setFont(style::font(style::Text::mono));
         if (!header.value) value->setForeground(style::colors().warning.text);
-        headers_->setItem(row, 0, name);
-        headers_->setItem(row, 1, value);
+        headers_->setItem(row, headerNameColumn, name);
+        headers_->setItem(row, headerValueColumn, value);
     }
     const qsizetype count = static_cast<qsizetype>(record_->headers.size());
     tabs_->setTabText(headersTab, count > 0 ? tr("Headers %1").arg(count) : tr("Headers"));

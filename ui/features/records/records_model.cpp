@@ -1,5 +1,6 @@
 #include "ui/features/records/records_model.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
@@ -143,7 +144,7 @@ void RecordsModel::setFields(const QStringList& paths) {
 
 void RecordsModel::showBatches(bool shown) {
     showBatches_ = shown;
-    if (!ring_.empty()) emit dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+    if (!ring_.empty()) emit dataChanged(index(0, firstColumn), index(rowCount() - 1, columnCount() - 1));
 }
 
 const RecordsModel::Texts& RecordsModel::texts(const api::Record& record) const {

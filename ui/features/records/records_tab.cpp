@@ -113,7 +113,7 @@ void RecordsTab::buildTable() {
     table_->setAccessibleName(tr("Records"));
     table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     table_->setContextMenuPolicy(Qt::CustomContextMenu);
-    table_->horizontalHeader()->setSortIndicator(-1, Qt::DescendingOrder);
+    table_->horizontalHeader()->setSortIndicator(noColumn, Qt::DescendingOrder);
     table_->setUp(&model_, true);
     table_->setStretchColumn(RecordsModel::value);
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
@@ -279,7 +279,7 @@ void RecordsTab::start(api::ScanRecords scan, RecordsModel::Order order) {
     lastResponse_ = {};
     elapsedMs_ = 0;
     scanTimer_.start();
-    table_->horizontalHeader()->setSortIndicator(-1, Qt::DescendingOrder);
+    table_->horizontalHeader()->setSortIndicator(noColumn, Qt::DescendingOrder);
     model_.start(order);
     table_->scrollToTop();
     for (SubjectWatch* watch : {&keySubject_, &valueSubject_})

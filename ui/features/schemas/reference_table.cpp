@@ -11,11 +11,23 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
-ReferenceTable::ReferenceTable(QWidget* parent) : QWidget(parent), table_(new QTableWidget(0, 3, this)) {
+namespace {
+
+enum ReferenceColumn {
+    referenceNameColumn,
+    referenceSubjectColumn,
+    referenceVersionColumn,
+    referenceColumnCount
+};
+
+} // namespace
+
+ReferenceTable::ReferenceTable(QWidget* parent)
+    : QWidget(parent), table_(new QTableWidget(0, referenceColumnCount, this)) {
     table_->setAccessibleName(tr("References"));
     table_->setHorizontalHeaderLabels({tr("Type name, import path or $ref"), tr("Subject"), tr("Version")});
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    table_->horizontalHeader()->setSectionResizeMode(2, QHeaderView::Fixed);
+    table_->horizontalHeader()->setSectionResizeMode(referenceVersionColumn, QHeaderView::Fixed);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->verticalHeader()->hide();
     table_->setTabKeyNavigation(false);
@@ -23,7 +35,7 @@ ReferenceTable::ReferenceTable(QWidget* parent) : QWidget(parent), table_(new QT
     QPushButton* add = makeButton(tr("Add reference"), "addReference", this, [this] {
         appendRow({});
         emit changed();
-        table_->setCurrentCell(table_->rowCount() - 1, 0);
+        table_->setCurrentCell(table_->rowCount() - 1, referenceNameColumn);
         table_->editItem(table_->currentItem());
     });
     QPushButton* remove = makeButton(tr("Remove reference"), "removeReference", this, [this] {
@@ -45,9 +57,9 @@ void ReferenceTable::appendRow(const serde::SchemaReference& reference) {
     const QSignalBlocker blocker(table_);
     const int row = table_->rowCount();
     table_->insertRow(row);
-    table_->setItem(row, 0, new QTableWidgetItem(qt(reference.name)));
-    table_->setItem(row, 1, new QTableWidgetItem(qt(reference.subject)));
-    table_->setItem(row, 2,
+    table_->setItem(row, referenceNameColumn, new QTableWidgetItem(qt(reference.name)));
+    table_->setItem(row, referenceSubjectColumn, new QTableWidgetItem(qt(reference.subject)));
+    table_->setItem(row, referenceVersionColumn,
                     new QTableWidgetItem(reference.version == serde::latest_version
                                              ? u"latest"_s
                                              : format::id(reference.version)));
@@ -63,9 +75,10 @@ std::vector<serde::SchemaReference> ReferenceTable::references() const {
     std::vector<serde::SchemaReference> all;
     for (int row = 0; row < table_->rowCount(); ++row) {
         const auto cell = [&](int column) { return table_->item(row, column)->text().trimmed(); };
-        if (cell(0).isEmpty() && cell(1).isEmpty()) continue;
-        all.push_back({cell(0).toStdString(), cell(1).toStdString(),
-                       cell(2) == "latest"_L1 ? serde::latest_version : cell(2).toInt()});
+        if (cell(referenceNameColumn).isEmpty() && cell(referenceSubjectColumn).isEmpty()) continue;
+        all.push_back({cell(referenceNameColumn).toStdString(), cell(referenceSubjectColumn).toStdString(),
+                       cell(referenceVersionColumn) == "latest"_L1 ? serde::latest_version
+                                                                   : cell(referenceVersionColumn).toInt()});
     }
     return all;
 }

@@ -13,10 +13,19 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class SchemaTopicColumn { topic, namingStrategy, inRecords };
+
+} // namespace
+
 SchemaTopicsTab::SchemaTopicsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster),
       table_(new TableCard(u"schemaTopics"_s, tr("Topics"),
-                           {{tr("Topic")}, {tr("Naming strategy")}, {tr("In records")}}, this)),
+                           {{SchemaTopicColumn::topic, tr("Topic")},
+                            {SchemaTopicColumn::namingStrategy, tr("Naming strategy")},
+                            {SchemaTopicColumn::inRecords, tr("In records")}},
+                           this)),
       status_(makeNote({}, this, style::Text::caption)),
       scanButton_(
           makeButton({}, "scanSchemaTopics", this, [this] { pending_.empty() ? startScan() : stopScan(); })) {
@@ -27,7 +36,7 @@ SchemaTopicsTab::SchemaTopicsTab(ClusterContext& cluster, QWidget* parent)
     QHBoxLayout* row = lineOf({status_}, {scanButton_});
     row->setStretch(0, 1);
     beginTab(this, row)->addWidget(table_, 1);
-    table_->onActivated([this](const QString& topic) { cluster_.go(u"topic"_s, {topic}); });
+    table_->onActivated([this](const RowKey& topic) { cluster_.go(u"topic"_s, {topic.name()}); });
 }
 
 void SchemaTopicsTab::setVersions(const std::vector<api::SchemaVersion>& versions) {
@@ -112,8 +121,13 @@ void SchemaTopicsTab::refreshTable() {
                 if (versionsById_.contains(id)) versions << u"v%1"_s.arg(versionsById_.at(id));
         versions.removeDuplicates();
         const QString strategy = namingStrategy(subject_, key.name, usesGlue(cluster_));
-        if (!strategy.isEmpty() || !versions.isEmpty())
-            lines.push_back({qt(key.name), {{qt(key.name)}, {strategy}, {versions.join(u", "_s)}}});
+        if (!strategy.isEmpty() || !versions.isEmpty()) {
+            Line line(qt(key.name));
+            line[SchemaTopicColumn::topic] = {qt(key.name)};
+            line[SchemaTopicColumn::namingStrategy] = {strategy};
+            line[SchemaTopicColumn::inRecords] = {versions.join(u", "_s)};
+            lines.push_back(std::move(line));
+        }
     }
     table_->set(std::move(lines));
 }

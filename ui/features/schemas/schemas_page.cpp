@@ -19,6 +19,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class SubjectColumn { subject, format, version };
+
+} // namespace
+
 SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       registry_(cluster.bridge().cluster().features.get<api::SchemaRegistryRow>()) {
@@ -79,13 +85,17 @@ void SchemasPage::buildBody(QVBoxLayout* column) {
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
     table_ = new TableCard(u"subjects"_s, tr("Subjects"),
-                           {{tr("Subject")}, {tr("Format")}, {tr("Version"), true}}, this);
+                           {{SubjectColumn::subject, tr("Subject")},
+                            {SubjectColumn::format, tr("Format")},
+                            {SubjectColumn::version, tr("Version"), true}},
+                           this);
     table_->setFilter(filter_);
     view_ = new SubjectView(cluster_, this);
     stack_->addWidget(card);
     stack_->addWidget(makeSplitter(Qt::Horizontal, table_, 2, view_, 3));
     connect(table_, &TableCard::selectionChanged, this, [this] {
-        if (!table_->key().isEmpty() && table_->key() != view_->subject()) choose(table_->key());
+        if (!table_->key().isEmpty() && table_->key().name() != view_->subject())
+            choose(table_->key().name());
     });
     connect(&table_->table(), &DataTable::deleteRequested, view_->findChild<QPushButton*>(u"deleteSchema"_s),
             &QPushButton::click);
@@ -132,15 +142,18 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
         if (std::abs(std::ssize(subjects) - std::ssize(subjects_)) > 100) table_->set({});
         subjects_ = subjects;
         std::vector<Line> lines;
-        for (const api::SubjectSummary& it : subjects)
-            lines.push_back({qt(it.name),
-                             {{qt(it.name)},
-                              {it.type ? schemaTypeTitle(*it.type) : QString(format::none)},
-                              it.deleted ? LineCell{tr("deleted"), 0, {}, true}
-                                         : idCell(it.latest_version > 0 ? it.latest_version : -1)}});
+        for (const api::SubjectSummary& it : subjects) {
+            Line line(qt(it.name));
+            line[SubjectColumn::subject] = {qt(it.name)};
+            line[SubjectColumn::format] = {it.type ? schemaTypeTitle(*it.type) : QString(format::none)};
+            line[SubjectColumn::version] = it.deleted
+                                               ? LineCell{tr("deleted"), 0, {}, true}
+                                               : idCell(it.latest_version > 0 ? it.latest_version : -1);
+            lines.push_back(std::move(line));
+        }
         table_->set(std::move(lines));
     }
-    if (table_->key() != view_->subject()) table_->select(view_->subject());
+    if (table_->key().name() != view_->subject()) table_->select(view_->subject());
     if (!usesGlue(cluster_)) settings_->load({});
     refresh();
 }

@@ -23,6 +23,9 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+enum class SubjectReferenceColumn { relation, subject, version, name };
+
 enum SubjectTab { schema_tab, compare_tab, references_tab };
 } // namespace
 
@@ -37,8 +40,9 @@ SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
     connect(version_, &QComboBox::activated, this, [this] { emit versionChosen(version_->number()); });
     connect(settings_, &SchemaSettingsButton::saved, this, &SubjectView::registryChanged);
     connect(&references_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        cluster_.go(u"schemas"_s,
-                    {index.siblingAtColumn(1).data().toString(), index.siblingAtColumn(2).data().toString()});
+        const QModelIndex subjectCell = index.siblingAtColumn(columnIndex(SubjectReferenceColumn::subject));
+        const QModelIndex versionCell = index.siblingAtColumn(columnIndex(SubjectReferenceColumn::version));
+        cluster_.go(u"schemas"_s, {subjectCell.data().toString(), versionCell.data().toString()});
     });
 }
 
@@ -91,9 +95,12 @@ void SubjectView::buildTabs() {
 
     auto* hint = new QLabel(tr("Double-click a row to open that version."), this);
     for (QLabel* label : {identity_, diffSummary_, hint}) style::setTone(label, style::Tone::muted);
-    references_ =
-        new TableCard(u"schemaReferences"_s, tr("References"),
-                      {{tr("Relation")}, {tr("Subject")}, {tr("Version"), true}, {tr("Name")}}, this);
+    references_ = new TableCard(u"schemaReferences"_s, tr("References"),
+                                {{SubjectReferenceColumn::relation, tr("Relation")},
+                                 {SubjectReferenceColumn::subject, tr("Subject")},
+                                 {SubjectReferenceColumn::version, tr("Version"), true},
+                                 {SubjectReferenceColumn::name, tr("Name")}},
+                                this);
     addTab(tr("References"), lineOf({hint}, {}), references_);
     tabs_->addTab(topics_ = new SchemaTopicsTab(cluster_, this), tr("Topics"));
 }
@@ -192,8 +199,12 @@ void SubjectView::loadReferences(const api::SchemaVersion& shown) {
                              outgoing = shown.definition.references](const api::ResponseBody& response) {
         std::vector<Line> lines;
         const auto add = [&](const QString& relation, const serde::SchemaReference& it) {
-            lines.push_back({QString::number(lines.size()),
-                             {{relation}, {qt(it.subject)}, idCell(it.version), {qt(it.name)}}});
+            Line line(lines.size());
+            line[SubjectReferenceColumn::relation] = {relation};
+            line[SubjectReferenceColumn::subject] = {qt(it.subject)};
+            line[SubjectReferenceColumn::version] = idCell(it.version);
+            line[SubjectReferenceColumn::name] = {qt(it.name)};
+            lines.push_back(std::move(line));
         };
         for (const serde::SchemaReference& it : outgoing) add(tr("Refers to"), it);
         if (const auto* found = response.get_if<api::ReferrersResponse>())

@@ -12,6 +12,19 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class SearchHitColumn { topic, partition, offset, time, key, value };
+
+struct SearchHitKey {
+    QString topic;
+    std::int32_t partition = 0;
+    qint64 offset = 0;
+    std::strong_ordering operator<=>(const SearchHitKey&) const = default;
+};
+
+} // namespace
+
 // "*" is not a valid topic name, so these settings cannot collide with a topic's.
 SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), settings_(cluster.name(), u"*"_s),
@@ -53,12 +66,12 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
 QWidget* SearchPage::buildResults() {
     auto* results = new QWidget(this);
     hits_ = new TableCard(u"search-results"_s, tr("Search results"),
-                          {{tr("Topic")},
-                           {tr("Partition"), true},
-                           {tr("Offset"), true},
-                           {tr("Time")},
-                           {tr("Key")},
-                           {tr("Value")}},
+                          {{SearchHitColumn::topic, tr("Topic")},
+                           {SearchHitColumn::partition, tr("Partition"), true},
+                           {SearchHitColumn::offset, tr("Offset"), true},
+                           {SearchHitColumn::time, tr("Time")},
+                           {SearchHitColumn::key, tr("Key")},
+                           {SearchHitColumn::value, tr("Value")}},
                           results);
     status_ = new ElidedLabel(results);
     status_->setObjectName(u"searchStatus"_s);
@@ -108,16 +121,18 @@ void SearchPage::showResult() {
     const SearchResult& result = search_->result();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
-    for (const SearchHit& hit : result.hits)
-        lines.push_back(
-            {u"%1/%2/%3"_s.arg(hit.topic).arg(hit.partition).arg(hit.offset),
-             {{hit.topic, {}, hit.topic},
-              idCell(hit.partition),
-              idCell(hit.offset),
-              {hit.timestampMs < 0 ? QString(format::none) : format::timeWithDate(hit.timestampMs, now),
-               hit.timestampMs},
-              {hit.key},
-              {hit.value}}});
+    for (const SearchHit& hit : result.hits) {
+        Line line(RowKey::of(SearchHitKey{hit.topic, hit.partition, hit.offset}));
+        line[SearchHitColumn::topic] = {hit.topic, {}, hit.topic};
+        line[SearchHitColumn::partition] = idCell(hit.partition);
+        line[SearchHitColumn::offset] = idCell(hit.offset);
+        line[SearchHitColumn::time] = {hit.timestampMs < 0 ? QString(format::none)
+                                                           : format::timeWithDate(hit.timestampMs, now),
+                                       hit.timestampMs};
+        line[SearchHitColumn::key] = {hit.key};
+        line[SearchHitColumn::value] = {hit.value};
+        lines.push_back(std::move(line));
+    }
     hits_->set(std::move(lines));
     status_->setText(statusText());
     progress_->setVisible(search_->isRunning());
@@ -173,8 +188,10 @@ void SearchPage::showEmptyState() {
 }
 
 void SearchPage::openHit() {
-    const QStringList place = hits_->table().currentIndex().data(LinesModel::keyRole).toString().split(u'/');
-    if (place.size() == 3) cluster_.go(u"topic"_s, {place[0], u"records"_s, place[1], place[2]});
+    const auto hit = rowKeyAt(hits_->table().currentIndex()).as<SearchHitKey>();
+    if (!hit) return;
+
+    cluster_.go(u"topic"_s, {hit->topic, u"records"_s, format::id(hit->partition), format::id(hit->offset)});
 }
 
 } // namespace ui

@@ -1,13 +1,20 @@
 #include "ui/features/search/topic_picker.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/panes/page_parts.h"
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class TopicPickerColumn { topics };
+
+} // namespace
+
 TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
-    : QWidget(parent), bridge_(bridge), model_({{tr("Topics")}}) {
+    : QWidget(parent), bridge_(bridge), model_({{TopicPickerColumn::topics, tr("Topics")}}) {
     filtered_.setSourceModel(&model_);
     filtered_.setFilterCaseSensitivity(Qt::CaseInsensitive);
     QLineEdit* filter = new FilterEdit(tr("Filter topics"), this);
@@ -49,7 +56,11 @@ void TopicPicker::showEvent(QShowEvent* event) {
 void TopicPicker::refresh() {
     std::vector<Line> lines;
     for (const auto& [key, row] : bridge_.topics())
-        if (!row.internal) lines.push_back({qt(key.name), {{qt(key.name), {}, qt(key.name)}}});
+        if (!row.internal) {
+            Line line(qt(key.name));
+            line[TopicPickerColumn::topics] = {qt(key.name), {}, qt(key.name)};
+            lines.push_back(std::move(line));
+        }
     model_.set(std::move(lines));
     emit changed();
 }
@@ -57,7 +68,8 @@ void TopicPicker::refresh() {
 QStringList TopicPicker::topics() const {
     QStringList names;
     for (int row = 0; row < filtered_.rowCount(); ++row)
-        if (const QString name = filtered_.index(row, 0).data().toString(); checked_.isChecked(name))
+        if (const QString name = filtered_.index(row, firstColumn).data().toString();
+            checked_.isChecked(name))
             names << name;
     return names;
 }
@@ -66,7 +78,7 @@ void TopicPicker::checkOnly(const QStringList& names) {
     filterLine_->clear();
     refresh();
     checked_.setAll(false);
-    checked_.setChecked(names, true);
+    checked_.setChecked(std::vector<RowKey>(names.begin(), names.end()), true);
 }
 
 TopicPicker::Draft TopicPicker::draft() const {
@@ -78,7 +90,7 @@ TopicPicker::Draft TopicPicker::draft() const {
 
 void TopicPicker::restore(const Draft& input) {
     filterLine_->setText(input.filter);
-    checked_.setChecked(input.unchecked, false);
+    checked_.setChecked(std::vector<RowKey>(input.unchecked.begin(), input.unchecked.end()), false);
 }
 
 } // namespace ui

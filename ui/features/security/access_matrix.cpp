@@ -111,12 +111,14 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
 void AccessMatrix::setVerdicts(std::vector<api::AccessVerdict> verdicts) {
     if (verdicts.size() != queries_.size()) return; // The ACLs changed after the request.
     verdicts_ = std::move(verdicts);
-    if (!cells_.empty()) emit dataChanged(index(0, 1), index(rowCount() - 1, columnCount() - 1));
+    if (!cells_.empty())
+        emit dataChanged(index(0, firstResourceColumn), index(rowCount() - 1, columnCount() - 1));
 }
 
 void AccessMatrix::clearVerdicts() {
     verdicts_.clear();
-    if (!cells_.empty()) emit dataChanged(index(0, 1), index(rowCount() - 1, columnCount() - 1));
+    if (!cells_.empty())
+        emit dataChanged(index(0, firstResourceColumn), index(rowCount() - 1, columnCount() - 1));
 }
 
 int AccessMatrix::rowCount(const QModelIndex& parent) const {
@@ -128,7 +130,7 @@ int AccessMatrix::columnCount(const QModelIndex& parent) const {
 
 const AccessMatrix::Cell& AccessMatrix::cell(const QModelIndex& index) const {
     return cells_[static_cast<std::size_t>(index.row()) * resources_.size() +
-                  static_cast<std::size_t>(index.column()) - 1];
+                  static_cast<std::size_t>(index.column() - firstResourceColumn)];
 }
 
 bool AccessMatrix::allows(const Cell& cell) const {
@@ -177,7 +179,7 @@ QString AccessMatrix::toolTip(const Cell& cell) const {
 
 QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
-    if (index.column() == 0) {
+    if (index.column() == principalColumn) {
         if (role == Qt::DisplayRole) return principalText(principal(index.row()));
         return role == Qt::ToolTipRole ? QVariant(qt(principal(index.row()))) : QVariant();
     }
@@ -204,7 +206,8 @@ QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
 
 QVariant AccessMatrix::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section >= columnCount()) return {};
-    if (section == 0) return role == Qt::DisplayRole ? QVariant(tr("Principal (127.0.0.1)")) : QVariant();
+    if (section == principalColumn)
+        return role == Qt::DisplayRole ? QVariant(tr("Principal (127.0.0.1)")) : QVariant();
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const api::ResourcePattern& pattern = resource(section);
     return std::ranges::count(withoutAcls_, pattern) > 0 ? withoutAclsTitle(pattern.kind)

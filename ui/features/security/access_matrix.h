@@ -15,6 +15,7 @@ QString verdictText(const api::AccessVerdict& verdict);
 class AccessMatrix : public QAbstractTableModel {
     Q_OBJECT
 public:
+    enum Column { principalColumn, firstResourceColumn };
     static constexpr std::size_t max_principals = 100, max_resources = 40;
 
     using QAbstractTableModel::QAbstractTableModel;
@@ -30,9 +31,9 @@ public:
     /// Whether some principals or resources were omitted.
     bool isTruncated() const { return truncated_; }
     const std::string& principal(int row) const { return principals_[static_cast<std::size_t>(row)]; }
-    /// REQUIRES: `column` > 0. Column 0 holds the principal.
+    /// REQUIRES: `column` >= firstResourceColumn.
     const api::ResourcePattern& resource(int column) const {
-        return resources_[static_cast<std::size_t>(column - 1)];
+        return resources_[static_cast<std::size_t>(column - firstResourceColumn)];
     }
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -19,11 +19,30 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class AclColumn { principal, operation, resource, host };
+
+struct AclRowKey {
+    QString description; ///< Orders the ACLs of one principal.
+    api::Acl acl;
+    std::strong_ordering operator<=>(const AclRowKey&) const = default;
+};
+
+RowKey aclRowKey(const api::Acl& acl) {
+    return RowKey::of(AclRowKey{aclText(acl), acl});
+}
+
+} // namespace
+
 AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), matrix_(new AccessMatrix(this)) {
     list_ = new SecurityList(
         cluster, {u"acls"_s, tr("ACLs"), &api::SecurityCapabilities::acls, {}},
-        {{tr("Principal")}, {tr("Operation")}, {tr("Resource")}, {tr("Host")}},
+        {{AclColumn::principal, tr("Principal")},
+         {AclColumn::operation, tr("Operation")},
+         {AclColumn::resource, tr("Resource")},
+         {AclColumn::host, tr("Host")}},
         [] { return api::DescribeAcls{}; }, this);
     buildBar();
     buildMatrix();
@@ -110,7 +129,7 @@ void AclsTab::buildMatrix() {
     // Selecting a cell fills in the access test, which shows the reason.
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& at) {
-                if (!at.isValid() || at.column() == 0) return;
+                if (!at.isValid() || at.column() == AccessMatrix::principalColumn) return;
                 const api::ResourcePattern& resource = matrix_->resource(at.column());
                 const auto operations = api::operations_of(resource.kind);
                 accessTest_->runCheck({matrix_->principal(at.row()), "127.0.0.1", operations[1], resource});
@@ -125,11 +144,13 @@ void AclsTab::show(std::vector<api::Acl> acls) {
         const QString may =
             acl.allow ? operationText(acl.operation) : tr("deny %1").arg(operationText(acl.operation));
         const QString from = acl.host == "*" ? tr("any") : qt(acl.host);
-        lines.push_back({aclText(acl),
-                         {{principalText(acl.principal), {}, qt(acl.principal)},
-                          {may, {}, {}},
-                          {resourceText(acl.resource), {}, aclText(acl)},
-                          {from, {}, {}}}});
+
+        Line line(aclRowKey(acl));
+        line[AclColumn::principal] = {principalText(acl.principal), {}, qt(acl.principal)};
+        line[AclColumn::operation] = {may};
+        line[AclColumn::resource] = {resourceText(acl.resource), {}, aclText(acl)};
+        line[AclColumn::host] = {from};
+        lines.push_back(std::move(line));
         if (!principals.contains(qt(acl.principal))) principals << qt(acl.principal);
     }
     accessTest_->setPrincipals(principals);
@@ -157,9 +178,9 @@ void AclsTab::showMatrix() {
 }
 
 const api::Acl* AclsTab::current() const {
-    const QString key = list_->currentKey();
+    const RowKey key = list_->currentKey();
     for (const api::Acl& acl : acls_)
-        if (aclText(acl) == key) return &acl;
+        if (aclRowKey(acl) == key) return &acl;
     return nullptr;
 }
 

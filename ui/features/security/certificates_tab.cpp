@@ -17,27 +17,47 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class CertificateColumn { owner, subject, principal, valid, serial };
+
 constexpr qint64 day_ms = 86'400'000;
 
-struct CertificateOwner {
-    QString text;
-    int order = 0;
+/// In display order.
+enum class CertificateOwner { authority, broker, client, cluster };
+
+struct CertificateKey {
+    CertificateOwner owner = CertificateOwner::client;
+    std::string serial;
+    std::optional<std::int32_t> broker; ///< Brokers may share an imported certificate.
+    std::strong_ordering operator<=>(const CertificateKey&) const = default;
 };
 
-Line certificateLine(const api::Certificate& certificate, const CertificateOwner& owner, qint64 nowMs) {
+bool hasWrongAddress(const api::Certificate& certificate, const std::vector<api::CertificateIssue>& issues) {
+    return std::ranges::any_of(issues, [&](const api::CertificateIssue& issue) {
+        return issue.broker == certificate.imported_for &&
+               issue.kind == api::CertificateIssue::Kind::wrong_address;
+    });
+}
+
+Line certificateLine(const api::Certificate& certificate, CertificateOwner owner, const QString& ownerText,
+                     qint64 nowMs) {
     const QString until = QDateTime::fromMSecsSinceEpoch(certificate.until_ms).toString(u"yyyy-MM-dd"_s);
     const bool isValid = !certificate.revoked && certificate.from_ms <= nowMs && nowMs < certificate.until_ms;
-    return {u"%1/%2"_s.arg(owner.order).arg(qt(certificate.serial)),
-            {{owner.text, QString(QString::number(owner.order) + qt(certificate.subject)), {}},
-             {qt(certificate.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(certificate.issuer))},
-             {certificate.principal.empty() ? QString(format::none) : qt(certificate.principal),
-              {},
-              CertificatesTab::tr("The principal to use in ACLs")},
-             {.text = validityText(certificate, nowMs),
-              .order = qlonglong(certificate.until_ms),
-              .toolTip = CertificatesTab::tr("Valid until %1").arg(until),
-              .pill = isValid ? &style::colors().ok : &style::colors().bad},
-             {qt(certificate.serial), {}, {}}}};
+
+    Line line(RowKey::of(CertificateKey{owner, certificate.serial, certificate.imported_for}));
+    line[CertificateColumn::owner] = {
+        ownerText, QString(QString::number(static_cast<int>(owner)) + qt(certificate.subject))};
+    line[CertificateColumn::subject] = {
+        qt(certificate.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(certificate.issuer))};
+    line[CertificateColumn::principal] = {certificate.principal.empty() ? QString(format::none)
+                                                                        : qt(certificate.principal),
+                                          {},
+                                          CertificatesTab::tr("The principal to use in ACLs")};
+    line[CertificateColumn::valid] = {.text = validityText(certificate, nowMs),
+                                      .order = qlonglong(certificate.until_ms),
+                                      .toolTip = CertificatesTab::tr("Valid until %1").arg(until),
+                                      .pill = isValid ? &style::colors().ok : &style::colors().bad};
+    line[CertificateColumn::serial] = {qt(certificate.serial)};
+    return line;
 }
 
 } // namespace
@@ -64,7 +84,11 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
          {tr("No certificates yet"),
           tr("Certificates are created when you enable a TLS listener or issue one for a client."),
           tr("Issue certificate…")}},
-        {{tr("Owner")}, {tr("Subject")}, {tr("Principal")}, {tr("Valid")}, {tr("Serial")}},
+        {{CertificateColumn::owner, tr("Owner")},
+         {CertificateColumn::subject, tr("Subject")},
+         {CertificateColumn::principal, tr("Principal")},
+         {CertificateColumn::valid, tr("Valid")},
+         {CertificateColumn::serial, tr("Serial")}},
         [] { return api::DescribeCertificates{}; }, this);
     list_->poller().pollWhileStopped();
     QVBoxLayout* column = beginColumn(this);
@@ -96,33 +120,41 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
 void CertificatesTab::show(const api::CertificatesResponse& response) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     issued_ = response.issued;
-    std::vector<Line> lines;
     renewCommands_.clear();
-    if (response.authority)
-        renewCommands_[lines.emplace_back(certificateLine(*response.authority, {tr("CA"), 0}, now)).key] = {};
-    for (const api::Certificate& it : response.brokers) {
-        const auto& broker = it.imported_for;
-        Line& line = lines.emplace_back(certificateLine(
-            it,
-            broker ? CertificateOwner{tr("broker %1").arg(*broker), 1} : CertificateOwner{tr("cluster"), 3},
-            now));
-        if (broker) renewCommands_[line.key += u"/%1"_s.arg(*broker)] = {broker}; // Brokers may share one.
-        for (const api::CertificateIssue& certificateIssue :
-             cluster_.bridge().cluster().security.certificate_issues)
-            if (certificateIssue.broker == broker &&
-                certificateIssue.kind == api::CertificateIssue::Kind::wrong_address)
-                line.cells[3] = {
-                    .text = tr("wrong address: renew"), .order = 0, .pill = &style::colors().bad};
+
+    std::vector<Line> lines;
+    if (response.authority) {
+        Line line = certificateLine(*response.authority, CertificateOwner::authority, tr("CA"), now);
+        renewCommands_[line.key] = {};
+        lines.push_back(std::move(line));
     }
-    for (const api::Certificate& it : response.issued)
-        lines.push_back(certificateLine(it, {tr("client"), 2}, now));
+
+    for (const api::Certificate& certificate : response.brokers) {
+        const auto& broker = certificate.imported_for;
+        const CertificateOwner owner = broker ? CertificateOwner::broker : CertificateOwner::cluster;
+        const QString ownerText = broker ? tr("broker %1").arg(*broker) : tr("cluster");
+
+        Line line = certificateLine(certificate, owner, ownerText, now);
+        if (hasWrongAddress(certificate, cluster_.bridge().cluster().security.certificate_issues)) {
+            line[CertificateColumn::valid] = {
+                .text = tr("wrong address: renew"), .order = 0, .pill = &style::colors().bad};
+        }
+        if (broker) renewCommands_[line.key] = {broker};
+        lines.push_back(std::move(line));
+    }
+
+    for (const api::Certificate& certificate : response.issued) {
+        lines.push_back(certificateLine(certificate, CertificateOwner::client, tr("client"), now));
+    }
+
     list_->set(std::move(lines));
 }
 
 const api::Certificate* CertificatesTab::current() const {
-    const QString key = list_->currentKey();
-    const auto found = std::ranges::find_if(
-        issued_, [&](const api::Certificate& it) { return key == u"2/"_s + qt(it.serial); });
+    const auto key = list_->currentKey().as<CertificateKey>();
+    if (!key || key->owner != CertificateOwner::client) return nullptr;
+
+    const auto found = std::ranges::find(issued_, key->serial, &api::Certificate::serial);
     return found == issued_.end() ? nullptr : &*found;
 }
 

@@ -2,6 +2,7 @@
 // The Certificates tab: the CA, broker and client certificates with their validity and principals. UI thread.
 
 #include "api/commands/security_commands.h"
+#include "ui/core/models/row_key.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QWidget>
@@ -40,7 +41,7 @@ private:
     ClusterContext& cluster_;
     SecurityList* list_;
     std::vector<api::Certificate> issued_;
-    std::map<QString, api::ResetCertificate> renewCommands_; ///< The renewal command for each row key.
+    std::map<RowKey, api::ResetCertificate> renewCommands_; ///< The renewal command for each row key.
     CopyField* caPath_ = nullptr;
     QWidget* caRow_ = nullptr;
     QPushButton* import_ = nullptr;

@@ -10,6 +10,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class DeniedRequestColumn { lastSeen, client, reason, count };
+
+} // namespace
+
 QuickFix quickFixFor(const api::AccessRefused& refused) {
     using Cause = api::RefusalCause;
     switch (refused.cause) {
@@ -80,7 +86,11 @@ QString quickFixLabel(QuickFix fix) {
 DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), refusals_(cluster.bridge()) {
     list_ = new TableCard(u"denied-requests"_s, tr("Denied requests"),
-                          {{tr("Last seen")}, {tr("Client")}, {tr("Reason")}, {tr("Count"), true}}, this);
+                          {{DeniedRequestColumn::lastSeen, tr("Last seen")},
+                           {DeniedRequestColumn::client, tr("Client")},
+                           {DeniedRequestColumn::reason, tr("Reason")},
+                           {DeniedRequestColumn::count, tr("Count"), true}},
+                          this);
     list_->empty().offer(u"check"_s, tr("No denied requests"),
                          tr("Failed TLS handshakes, failed logins and unauthorized requests appear here "
                             "with their cause and a fix."));
@@ -89,7 +99,7 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
 
     connect(list_, &TableCard::selectionChanged, this, &DeniedRequestsTab::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
-        if (const Refusal* it = refusals_.find(list_->key()))
+        if (const Refusal* it = refusals_.find(list_->key().name()))
             QGuiApplication::clipboard()->setText(
                 u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), denialRemedy(it->event)));
     });
@@ -107,7 +117,7 @@ void DeniedRequestsTab::buildDetail() {
     detail_ = new DetailPane(this);
     detail_->setHeading(tr("How to fix"));
     quickFix_ = makePrimaryButton({}, "quickFix", this, [this] {
-        const Refusal* it = refusals_.find(list_->key());
+        const Refusal* it = refusals_.find(list_->key().name());
         if (!it) return;
         const api::AccessRefused event = it->event; // Copied, because the list may change.
         emit quickFixRequested(quickFixFor(event), event);
@@ -138,15 +148,19 @@ void DeniedRequestsTab::selectClient(const std::string& id) {
 void DeniedRequestsTab::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
-    for (const Refusal& it : refusals_.all())
-        lines.push_back(
-            {it.key,
-             {{format::relativeTime(it.lastMs, now), -it.lastMs, format::absoluteTime(it.lastMs)},
-              {deniedClientText(it.event).remove(QLatin1StringView("assumed-role/")),
-               {},
-               deniedClientText(it.event)},
-              {it.key, {}, it.key},
-              {format::number(it.times), it.times, tr("Since %1").arg(format::absoluteTime(it.firstMs))}}});
+    for (const Refusal& it : refusals_.all()) {
+        Line line(it.key);
+        line[DeniedRequestColumn::lastSeen] = {format::relativeTime(it.lastMs, now), -it.lastMs,
+                                               format::absoluteTime(it.lastMs)};
+        line[DeniedRequestColumn::client] = {
+            deniedClientText(it.event).remove(QLatin1StringView("assumed-role/")),
+            {},
+            deniedClientText(it.event)};
+        line[DeniedRequestColumn::reason] = {it.key, {}, it.key};
+        line[DeniedRequestColumn::count] = {format::number(it.times), it.times,
+                                            tr("Since %1").arg(format::absoluteTime(it.firstMs))};
+        lines.push_back(std::move(line));
+    }
     std::ranges::sort(lines, {}, &Line::key);
     // Keep the newest entry selected, unless the mouse is over the tab.
     const bool follows =
@@ -183,7 +197,7 @@ QString DeniedRequestsTab::disabledReason(QuickFix fix) const {
 }
 
 void DeniedRequestsTab::refreshDetail() {
-    const Refusal* it = refusals_.find(list_->key());
+    const Refusal* it = refusals_.find(list_->key().name());
     detail_->setVisible(it != nullptr);
     if (!it) return;
     const api::AccessRefused& event = it->event;

@@ -18,6 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class EncryptionKeyColumn { key, created, state };
+
 QString minuteText(qint64 ms) {
     return QDateTime::fromMSecsSinceEpoch(ms).toString(u"yyyy-MM-dd HH:mm"_s);
 }
@@ -46,7 +48,10 @@ QString newMasterKey() {
 
 KeysTab::KeysTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(cluster, {u"keys"_s, tr("Keys"), &api::SecurityCapabilities::keys, {}},
-                             {{tr("Key")}, {tr("Created")}, {tr("State")}}, {}, this);
+                             {{EncryptionKeyColumn::key, tr("Key")},
+                              {EncryptionKeyColumn::created, tr("Created")},
+                              {EncryptionKeyColumn::state, tr("State")}},
+                             {}, this);
     masterKeyLabel_ = makeSummary(this, style::Text::caption);
     copy_ = new QPushButton(tr("Save a copy…"), this);
     copy_->setToolTip(tr("Save the master key for a backup or for ripariumctl --master-key"));
@@ -79,7 +84,7 @@ const std::optional<api::AtRestRow>& KeysTab::atRest() const {
 const api::KeyRow* KeysTab::current() const {
     if (!atRest()) return nullptr;
     for (const api::KeyRow& key : atRest()->keys)
-        if (QString::number(key.id) == list_->currentKey()) return &key;
+        if (RowKey(key.id) == list_->currentKey()) return &key;
     return nullptr;
 }
 
@@ -101,14 +106,16 @@ void KeysTab::showKeys() {
     for (QPushButton* button : {decrypt_, reEncrypt_, delete_, toggle_})
         button->setVisible(!row.keys.empty());
     std::vector<Line> lines;
-    for (const api::KeyRow& key : row.keys)
-        lines.push_back(
-            {QString::number(key.id),
-             {{QString::number(key.id), key.id, {}},
-              {minuteText(key.created_ms), {}, {}},
-              pillCell(keyUsageText(key), key.use == api::KeyUse::writes  ? style::colors().ok
-                                          : key.use == api::KeyUse::reads ? style::colors().neutral
-                                                                          : style::colors().warning)}});
+    for (const api::KeyRow& key : row.keys) {
+        Line line(key.id);
+        line[EncryptionKeyColumn::key] = {QString::number(key.id), key.id};
+        line[EncryptionKeyColumn::created] = {minuteText(key.created_ms)};
+        line[EncryptionKeyColumn::state] =
+            pillCell(keyUsageText(key), key.use == api::KeyUse::writes  ? style::colors().ok
+                                        : key.use == api::KeyUse::reads ? style::colors().neutral
+                                                                        : style::colors().warning);
+        lines.push_back(std::move(line));
+    }
     list_->set(std::move(lines));
 }
 

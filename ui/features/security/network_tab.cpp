@@ -11,10 +11,18 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class NetworkRuleColumn { addressesAndPorts, acceptedConnections };
+
+} // namespace
+
 NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(
         cluster, {u"networkRules"_s, tr("Network rules"), &api::SecurityCapabilities::network_rules, {}},
-        {{tr("Addresses and ports")}, {tr("Accepted connections"), true}}, {}, this);
+        {{NetworkRuleColumn::addressesAndPorts, tr("Addresses and ports")},
+         {NetworkRuleColumn::acceptedConnections, tr("Accepted connections"), true}},
+        {}, this);
     auto* column = beginColumn(this);
     securityGroups_ = withName(new QLabel(this), "securityGroups");
     securityGroups_->setTextFormat(Qt::PlainText);
@@ -28,8 +36,8 @@ NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(paren
         list_->addButton(tr("Allow all"), {}, [this] { change({}, tr("All addresses can connect.")); });
     remove_ = list_->addButton(tr("Remove"), {}, [this] {
         api::SetNetworkRules rest = currentRules();
-        if (rest.rules) std::erase(*rest.rules, list_->currentKey().toStdString());
-        change(rest, tr("Removed %1. Existing connections stay open.").arg(list_->currentKey()));
+        if (rest.rules) std::erase(*rest.rules, list_->currentKey().name().toStdString());
+        change(rest, tr("Removed %1. Existing connections stay open.").arg(list_->currentKey().name()));
     });
     remove_->setObjectName(u"removeNetworkRule"_s);
     add_ = list_->addButton(tr("Add rule…"), "primary"_L1, [this] { add(u"127.0.0.0/8"_s); });
@@ -66,10 +74,13 @@ void NetworkTab::showRules() {
         list_->setEmptyText(
             {tr("No client can connect"), tr("Add a rule to allow inbound connections."), add_->text()});
         for (const api::NetworkRuleRow& it : *row.network_rules)
-            if (std::ranges::count(lines, qt(it.rule), &Line::key) == 0)
-                lines.push_back(
-                    {qt(it.rule),
-                     {{qt(it.rule), {}, {}}, {format::number(it.admitted), qlonglong(it.admitted), {}}}});
+            if (std::ranges::count(lines, RowKey(qt(it.rule)), &Line::key) == 0) {
+                Line line(qt(it.rule));
+                line[NetworkRuleColumn::addressesAndPorts] = {qt(it.rule)};
+                line[NetworkRuleColumn::acceptedConnections] = {format::number(it.admitted),
+                                                                qlonglong(it.admitted)};
+                lines.push_back(std::move(line));
+            }
     } else if (!row.security_groups.empty()) {
         list_->setEmptyText({tr("Security groups decide who connects"), securityGroups_->text(), {}});
     } else {

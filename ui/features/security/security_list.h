@@ -36,7 +36,7 @@ public:
     /// selected.
     void enable(QPushButton* button, bool needsLine, const QString& help, const QString& disabledReason = {});
     /// The key of the selected row, or empty.
-    QString currentKey() const { return card_->key(); }
+    RowKey currentKey() const { return card_->key(); }
     /// Sets an alternative view, which showOtherView() displays instead of the table.
     void setOtherView(QWidget* view);
     void showOtherView(bool shown);

@@ -11,6 +11,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class UserColumn { user, mechanisms, iterations };
+
+} // namespace
+
 UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     list_ = new SecurityList(
         cluster,
@@ -20,14 +26,18 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
          {tr("No users yet"),
           tr("Users authenticate with a name and a password (SASL/SCRAM). ACLs control what they can do."),
           tr("Add user…")}},
-        {{tr("User")}, {tr("Mechanisms")}, {tr("Iterations"), true}}, [] { return api::DescribeUsers{}; },
-        this);
+        {{UserColumn::user, tr("User")},
+         {UserColumn::mechanisms, tr("Mechanisms")},
+         {UserColumn::iterations, tr("Iterations"), true}},
+        [] { return api::DescribeUsers{}; }, this);
     beginColumn(this)->addWidget(list_);
     connect_ = list_->addButton(tr("Client configuration…"), {}, [this] {
-        openDialog(cluster_, new ConnectDialog(cluster_, {api::ListenerKind::scram, list_->currentKey(), {}},
-                                               window()));
+        openDialog(cluster_,
+                   new ConnectDialog(cluster_, {api::ListenerKind::scram, list_->currentKey().name(), {}},
+                                     window()));
     });
-    password_ = list_->addButton(tr("New password…"), {}, [this] { changePassword(list_->currentKey()); });
+    password_ =
+        list_->addButton(tr("New password…"), {}, [this] { changePassword(list_->currentKey().name()); });
     remove_ = list_->addButton(tr("Remove…"), {}, [this] { confirmRemove(); });
     add_ = list_->addButton(tr("Add user…"), "primary"_L1, [this] { add(); });
     add_->setObjectName(u"addUser"_s);
@@ -49,11 +59,13 @@ void UsersTab::show(const api::UsersResponse& response) {
                                                                      : u"SCRAM-SHA-256"_s);
             iterations << format::number(count);
         }
-        lines.push_back(
-            {qt(user.name),
-             {{qt(user.name), {}, {}},
-              {mechanisms.join(u", "_s), {}, {}},
-              {iterations.join(u", "_s), {}, tr("Hash iterations. More iterations make guessing slower.")}}});
+
+        Line line(qt(user.name));
+        line[UserColumn::user] = {qt(user.name)};
+        line[UserColumn::mechanisms] = {mechanisms.join(u", "_s)};
+        line[UserColumn::iterations] = {
+            iterations.join(u", "_s), {}, tr("Hash iterations. More iterations make guessing slower.")};
+        lines.push_back(std::move(line));
     }
     list_->set(std::move(lines));
 }
@@ -104,7 +116,7 @@ void UsersTab::changePassword(const QString& user) {
 }
 
 void UsersTab::confirmRemove() {
-    const QString user = list_->currentKey();
+    const QString user = list_->currentKey().name();
     if (user.isEmpty()) return;
     const Deletion deletion{
         user, tr("Remove user %1?").arg(user),

@@ -20,17 +20,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum CatalogColumn { catalogNameColumn, catalogNoteColumn, catalogColumnCount };
+
 QStringList sqlItemPath(const QTreeWidgetItem* item) {
-    return item ? item->data(0, Qt::UserRole).toStringList() : QStringList();
+    return item ? item->data(catalogNameColumn, Qt::UserRole).toStringList() : QStringList();
 }
 
 QTreeWidgetItem* addSqlItem(QTreeWidgetItem* parent, const QString& name, const QString& note,
                             const QString& details) {
     auto* item = new QTreeWidgetItem(parent, {name, note});
-    for (const int column : {0, 1}) item->setToolTip(column, name + u'\n' + details.left(1000));
-    item->setForeground(1, style::colors().textMuted);
-    item->setFont(1, style::font(style::Text::caption));
-    item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
+    for (const int column : {catalogNameColumn, catalogNoteColumn})
+        item->setToolTip(column, name + u'\n' + details.left(1000));
+    item->setForeground(catalogNoteColumn, style::colors().textMuted);
+    item->setFont(catalogNoteColumn, style::font(style::Text::caption));
+    item->setTextAlignment(catalogNoteColumn, Qt::AlignRight | Qt::AlignVCenter);
     return item;
 }
 
@@ -44,15 +47,15 @@ SqlCatalogTree::SqlCatalogTree(ClusterContext& cluster, QWidget* parent)
     : QTreeWidget(parent), cluster_(cluster) {
     setObjectName(u"sqlCatalog"_s);
     setAccessibleName(tr("Streams, tables and queries"));
-    setColumnCount(2);
+    setColumnCount(catalogColumnCount);
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setIndentation(12);
     setExpandsOnDoubleClick(false);
     setTextElideMode(Qt::ElideMiddle);
     header()->setStretchLastSection(false);
-    header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    header()->setSectionResizeMode(catalogNameColumn, QHeaderView::Stretch);
+    header()->setSectionResizeMode(catalogNoteColumn, QHeaderView::ResizeToContents);
     setItemDelegate(new PillDelegate(this));
     setContextMenu(this, [this](QMenu& menu) { fillMenu(&menu); });
     const auto diagnose = [this](const QTreeWidgetItem* item) {
@@ -99,13 +102,13 @@ void SqlCatalogTree::rebuild() {
     for (const api::SqlSource& source : catalog_.sources) addSource(source.table ? tables : streams, source);
     for (const api::SqlQuery& query : catalog_.queries) addQuery(queries, query);
     for (QTreeWidgetItem* group : {streams, tables, queries}) {
-        group->setFont(0, style::font(style::Text::strong));
-        group->setText(1, format::number(group->childCount()));
+        group->setFont(catalogNameColumn, style::font(style::Text::strong));
+        group->setText(catalogNoteColumn, format::number(group->childCount()));
         group->setFlags(Qt::ItemIsEnabled);
         group->setExpanded(true);
     }
     for (QTreeWidgetItem* item : entries()) {
-        item->setFirstColumnSpanned(item->text(1).isEmpty());
+        item->setFirstColumnSpanned(item->text(catalogNoteColumn).isEmpty());
         item->setExpanded(opened.contains(sqlItemPath(item)));
         if (sqlItemPath(item) == current) setCurrentItem(item);
     }
@@ -119,7 +122,7 @@ void SqlCatalogTree::addSource(QTreeWidgetItem* group, const api::SqlSource& sou
         addSqlItem(group, qt(source.name), qt(source.value_format),
                    tr("Topic %1, key format %2, value format %3")
                        .arg(qt(source.topic), qt(source.key_format), qt(source.value_format)));
-    item->setData(0, Qt::UserRole, QStringList{u"source"_s, qt(source.name)});
+    item->setData(catalogNameColumn, Qt::UserRole, QStringList{u"source"_s, qt(source.name)});
     for (const api::SqlColumn& column : source.columns) {
         const QString type = qt(column.type.substr(0, column.type.find_first_of("<(")));
         addSqlItem(item, qt(column.name), column.key ? type + u" KEY"_s : type, qt(column.type));
@@ -130,16 +133,16 @@ void SqlCatalogTree::addQuery(QTreeWidgetItem* group, const api::SqlQuery& query
     QTreeWidgetItem* item =
         addSqlItem(group, qt(query.id), query.state == "RUNNING" ? QString() : qt(query.state),
                    qt(query.state + '\n' + query.statement));
-    item->setData(0, Qt::UserRole, QStringList{u"query"_s, qt(query.id)});
+    item->setData(catalogNameColumn, Qt::UserRole, QStringList{u"query"_s, qt(query.id)});
     if (query.state != "RUNNING")
-        item->setData(1, pillRole,
+        item->setData(catalogNoteColumn, pillRole,
                       pillValue(query.state == "PAUSED" ? style::colors().neutral : style::colors().bad));
 }
 
 void SqlCatalogTree::setFilter(const QString& text) {
     filter_ = text;
     for (QTreeWidgetItem* item : entries())
-        item->setHidden(!item->text(0).contains(text, Qt::CaseInsensitive));
+        item->setHidden(!item->text(catalogNameColumn).contains(text, Qt::CaseInsensitive));
 }
 
 void SqlCatalogTree::select(const QStringList& path) {

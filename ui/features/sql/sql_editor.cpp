@@ -1,5 +1,6 @@
 #include "ui/features/sql/sql_editor.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -172,7 +173,7 @@ void SqlEditor::keyPressEvent(QKeyEvent* event) {
         // Enter still breaks the line unless the user has chosen a candidate.
         const QModelIndex chosen = list->currentIndex();
         if (key == Qt::Key_Tab || (key == Qt::Key_Return && chosen.isValid()))
-            return insertCompletion(chosen.isValid() ? chosen : candidates_->index(0, 0));
+            return insertCompletion(chosen.isValid() ? chosen : candidates_->index(0, firstColumn));
     }
     CodeEdit::keyPressEvent(event);
     const QString typed = event->text();
@@ -200,9 +201,9 @@ void SqlEditor::showCompletions(bool requested) {
         if (candidates_->rowCount() == max_candidates) break;
     }
     QRect area = cursorRect(selectBytes(found.offset, found.offset)).translated(viewport()->pos());
-    area.setWidth(list->sizeHintForColumn(0) + 24);
+    area.setWidth(list->sizeHintForColumn(firstColumn) + 24);
     popup_->complete(area);
-    list->setCurrentIndex(requested ? list->model()->index(0, 0) : QModelIndex());
+    list->setCurrentIndex(requested ? list->model()->index(0, firstColumn) : QModelIndex());
 }
 
 void SqlEditor::insertCompletion(const QModelIndex& candidate) {

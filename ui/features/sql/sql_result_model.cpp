@@ -53,7 +53,8 @@ void SqlResultModel::start(std::vector<api::SqlColumn> columns) {
     columns_ = std::move(columns);
     displayed_.clear();
     rows_.clear();
-    bytes_ = sortColumn_ = 0;
+    bytes_ = 0;
+    sortColumn_ = numberColumn;
     received_ = 0;
     descending_ = false;
     endResetModel();
@@ -73,7 +74,7 @@ void SqlResultModel::append(const std::vector<api::SqlResultRow>& rows) {
     std::size_t excess = 0;
     while (rows_.size() - excess > (bytes_ > max_bytes ? 1 : max_rows))
         bytes_ -= sqlRowBytes(rows_[excess++]);
-    if (sortColumn_ > 0 || descending_) rearrange(rows_[excess].number);
+    if (sortColumn_ > numberColumn || descending_) rearrange(rows_[excess].number);
     if (excess == 0) return;
     const int removed = static_cast<int>(excess);
     beginRemoveRows({}, 0, removed - 1);
@@ -84,8 +85,8 @@ void SqlResultModel::append(const std::vector<api::SqlResultRow>& rows) {
 
 void SqlResultModel::setSortKey(Row& row) const {
     row.sortKey = 0;
-    if (sortColumn_ == 0) return;
-    const QByteArrayView value(row.values[sortColumn_ - 1]);
+    if (sortColumn_ == numberColumn) return;
+    const QByteArrayView value(row.values[sortColumn_ - firstValueColumn]);
     bool isInteger = false;
     row.sortKey = value.toLongLong(&isInteger);
     if (!isInteger) row.sortKey = value.toDouble();
@@ -93,7 +94,8 @@ void SqlResultModel::setSortKey(Row& row) const {
 }
 
 void SqlResultModel::sort(int column, Qt::SortOrder order) {
-    sortColumn_ = column > 0 && column < columnCount() ? static_cast<std::size_t>(column) : 0;
+    sortColumn_ = column > numberColumn && column < columnCount() ? static_cast<std::size_t>(column)
+                                                                  : std::size_t{numberColumn};
     descending_ = order == Qt::DescendingOrder;
     for (Row& row : rows_) setSortKey(row);
     rearrange(0);
@@ -107,7 +109,10 @@ void SqlResultModel::rearrange(std::int64_t firstKept) {
     std::sort(kept, displayed_.end(), [this](const Row* a, const Row* b) {
         if (descending_) std::swap(a, b);
         if (a->sortKey != b->sortKey) return a->sortKey < b->sortKey;
-        const int order = sortColumn_ ? a->values[sortColumn_ - 1].compare(b->values[sortColumn_ - 1]) : 0;
+        const int order =
+            sortColumn_
+                ? a->values[sortColumn_ - firstValueColumn].compare(b->values[sortColumn_ - firstValueColumn])
+                : 0;
         return order != 0 ? order < 0 : a->number < b->number;
     });
     for (int place = 0; Row * row : displayed_) row->place = place++;
@@ -132,17 +137,19 @@ QString SqlResultModel::rowLabel(std::int64_t number, bool tombstone) {
 }
 
 QString SqlResultModel::cellText(const Row& row, std::size_t column) const {
-    if (column == 0) return rowLabel(row.number, row.tombstone);
-    const std::string& value = row.values[column - 1];
+    if (column == numberColumn) return rowLabel(row.number, row.tombstone);
+    const std::string& value = row.values[column - firstValueColumn];
     if (value == "null") return row.tombstone ? QString(format::none) : u"NULL"_s;
-    if (isEpochSqlColumn(columns_[column - 1])) return format::dateTime(qt(value).toLongLong());
+    if (isEpochSqlColumn(columns_[column - firstValueColumn]))
+        return format::dateTime(qt(value).toLongLong());
     constexpr std::size_t max_shown_bytes = 1000;
     return value.size() > max_shown_bytes ? qt(value.substr(0, max_shown_bytes)) + u'…'
                                           : qt(api::sql_value_text(value));
 }
 
 QVariant SqlResultModel::alignment(int column) const {
-    const bool right = column == 0 || isNumericSqlColumn(columns_[static_cast<std::size_t>(column - 1)]);
+    const bool right = column == numberColumn ||
+                       isNumericSqlColumn(columns_[static_cast<std::size_t>(column - firstValueColumn)]);
     return ((right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt();
 }
 
@@ -158,14 +165,16 @@ QVariant SqlResultModel::data(const QModelIndex& index, int role) const {
                    : cellText(row, column);
     if (role != Qt::ForegroundRole) return {};
     if (row.tombstone) return style::colors().warning.text;
-    return column == 0 || row.values[column - 1] == "null" ? style::colors().textMuted : QVariant();
+    return column == numberColumn || row.values[column - firstValueColumn] == "null"
+               ? style::colors().textMuted
+               : QVariant();
 }
 
 QVariant SqlResultModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) return {};
     if (role == Qt::TextAlignmentRole) return alignment(section);
-    if (section == 0) return role == Qt::DisplayRole ? u"#"_s : QVariant();
-    const api::SqlColumn& column = columns_[static_cast<std::size_t>(section - 1)];
+    if (section == numberColumn) return role == Qt::DisplayRole ? u"#"_s : QVariant();
+    const api::SqlColumn& column = columns_[static_cast<std::size_t>(section - firstValueColumn)];
     if (role == Qt::ToolTipRole) return qt(column.type).left(1000);
     return role == Qt::DisplayRole ? qt(column.name) : QVariant();
 }

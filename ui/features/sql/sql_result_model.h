@@ -16,6 +16,7 @@ bool isEpochSqlColumn(const api::SqlColumn& column);
 class SqlResultModel : public QAbstractTableModel {
     Q_OBJECT
 public:
+    enum Column { numberColumn, firstValueColumn };
     static constexpr std::size_t max_rows = 10'000, max_bytes = 32 << 20;
     struct Row : api::SqlResultRow {
         std::int64_t number = 0; ///< From 1, in order of arrival.
@@ -23,7 +24,7 @@ public:
         int place = 0;           ///< Its index after the last rearrangement.
     };
 
-    /// The text of column 0.
+    /// The text of numberColumn.
     static QString rowLabel(std::int64_t number, bool tombstone);
 
     using QAbstractTableModel::QAbstractTableModel;
@@ -55,7 +56,7 @@ private:
     std::vector<api::SqlColumn> columns_;
     std::deque<Row> rows_;
     std::vector<Row*> displayed_;
-    std::size_t bytes_ = 0, sortColumn_ = 0;
+    std::size_t bytes_ = 0, sortColumn_ = numberColumn;
     bool descending_ = false;
     std::int64_t received_ = 0;
 };

@@ -25,14 +25,14 @@ SqlResultTable::SqlResultTable(SqlResultModel& result, QWidget* parent)
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { follows_ = false; });
     connect(horizontalHeader(), &QHeaderView::sortIndicatorChanged, this,
             [this](int column, Qt::SortOrder order) {
-                follows_ = column == 0 && order == Qt::AscendingOrder;
+                follows_ = column == SqlResultModel::numberColumn && order == Qt::AscendingOrder;
                 scrollToTop();
             });
 }
 
 void SqlResultTable::start(const std::vector<api::SqlColumn>& columns) {
     result_.start(columns);
-    sortByColumn(0, Qt::AscendingOrder);
+    sortByColumn(SqlResultModel::numberColumn, Qt::AscendingOrder);
     follows_ = true;
 }
 

@@ -11,6 +11,12 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class SqlServerColumn { url, az, state, memory, restarts, pid };
+
+} // namespace
+
 SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget* parent) : QWidget(parent) {
     auto* count = new QSpinBox(this);
     count->setObjectName(u"sqlServerCount"_s);
@@ -28,12 +34,12 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
     QVBoxLayout* column =
         beginTab(this, lineOf({new QLabel(count->accessibleName(), this), count, apply}, {}));
     table_ = new TableCard(u"sqlServers"_s, tr("Servers"),
-                           {{u"URL"_s},
-                            {u"AZ"_s},
-                            {tr("State")},
-                            {tr("Memory"), true},
-                            {tr("Restarts"), true},
-                            {u"PID"_s, true}},
+                           {{SqlServerColumn::url, u"URL"_s},
+                            {SqlServerColumn::az, u"AZ"_s},
+                            {SqlServerColumn::state, tr("State")},
+                            {SqlServerColumn::memory, tr("Memory"), true},
+                            {SqlServerColumn::restarts, tr("Restarts"), true},
+                            {SqlServerColumn::pid, u"PID"_s, true}},
                            this);
     table_->empty().set(u"sql"_s, tr("No server is running"), {}, {});
     column->addWidget(table_, 1);
@@ -51,26 +57,28 @@ void SqlServersView::showServers(const api::ResponseBody& response) {
     if (const auto* listed = response.get_if<api::SqlServersResponse>()) servers_ = listed->servers;
     const style::Colors& c = style::colors();
     std::vector<Line> lines;
-    for (const api::SqlServerStatus& it : servers_)
-        lines.push_back(
-            {QString::number(lines.size()),
-             {{qt(it.url)},
-              {qt(it.az)},
-              pillCell(qt(it.state),
-                       !it.problem.empty() || it.state == "failed" || it.state == "az-down" ? c.bad
-                       : it.state == "running"                                              ? c.ok
-                                                                                            : c.info,
-                       qt(it.problem)),
-              {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
-              countCell(it.restarts),
-              idCell(it.pid > 0 ? it.pid : -1)}});
+    for (const api::SqlServerStatus& it : servers_) {
+        Line line(lines.size());
+        line[SqlServerColumn::url] = {qt(it.url)};
+        line[SqlServerColumn::az] = {qt(it.az)};
+        line[SqlServerColumn::state] =
+            pillCell(qt(it.state),
+                     !it.problem.empty() || it.state == "failed" || it.state == "az-down" ? c.bad
+                     : it.state == "running"                                              ? c.ok
+                                                                                          : c.info,
+                     qt(it.problem));
+        line[SqlServerColumn::memory] = {format::bytes(it.memory_bytes), qint64{it.memory_bytes}};
+        line[SqlServerColumn::restarts] = countCell(it.restarts);
+        line[SqlServerColumn::pid] = idCell(it.pid > 0 ? it.pid : -1);
+        lines.push_back(std::move(line));
+    }
     table_->set(std::move(lines));
     table_->ensureSelection();
     showLog();
 }
 
 void SqlServersView::showLog() {
-    const std::size_t index = table_->key().toUInt();
+    const auto index = static_cast<std::size_t>(table_->key().number().value_or(0));
     log_->setLines(index < servers_.size() ? toStringList(servers_[index].log) : QStringList());
 }
 

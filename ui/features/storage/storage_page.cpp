@@ -21,6 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class VolumeColumn { broker, volume, used, size, usage };
+
 /// The state is the volume's entry in the list of problems.
 Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
     using enum api::ProblemKind;
@@ -38,12 +40,14 @@ Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
     LineCell id = idCell(broker.id);
     // Only a few rows may be visible, so those with a problem sort first.
     if (state.pill != &style::colors().ok) id.order = qint64{broker.id} - INT32_MAX;
-    return {format::id(broker.id),
-            {id,
-             state,
-             {format::bytes(broker.disk_used), qint64{broker.disk_used}},
-             {format::bytes(broker.disk_size), qint64{broker.disk_size}},
-             {format::percent(share), share}}};
+
+    Line line(broker.id);
+    line[VolumeColumn::broker] = id;
+    line[VolumeColumn::volume] = state;
+    line[VolumeColumn::used] = {format::bytes(broker.disk_used), qint64{broker.disk_used}};
+    line[VolumeColumn::size] = {format::bytes(broker.disk_size), qint64{broker.disk_size}};
+    line[VolumeColumn::usage] = {format::percent(share), share};
+    return line;
 }
 
 } // namespace
@@ -64,12 +68,18 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
     volumeLimit_ = makeVolumeLimitCheckBox(this);
     column->addLayout(lineOf({storeLabel_}, {volumeLimit_}));
     column->addWidget(banner_ = new Banner(this));
-    volumes_ = new TableCard(
-        u"storage-volumes"_s, tr("Volumes"),
-        {{tr("Broker")}, {tr("Volume")}, {tr("Used"), true}, {tr("Size"), true}, {tr("Usage"), true}}, this);
+    volumes_ = new TableCard(u"storage-volumes"_s, tr("Volumes"),
+                             {{VolumeColumn::broker, tr("Broker")},
+                              {VolumeColumn::volume, tr("Volume")},
+                              {VolumeColumn::used, tr("Used"), true},
+                              {VolumeColumn::size, tr("Size"), true},
+                              {VolumeColumn::usage, tr("Usage"), true}},
+                             this);
     column->addWidget(volumes_, 1);
-    list_ = new TableCard(u"storage-topics"_s, tr("Tiers by topic"),
-                          withTierColumns({{tr("Topic")}, {tr("Local retention")}}), this);
+    list_ = new TableCard(
+        u"storage-topics"_s, tr("Tiers by topic"),
+        withTierColumns({{TierColumn::name, tr("Topic")}, {TierColumn::detail, tr("Local retention")}}),
+        this);
     column->addWidget(list_, 2);
     connectSignals();
     showSettings();
@@ -80,7 +90,8 @@ void StoragePage::connectSignals() {
         volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays correct after an error.
         submitOrReport(cluster_, api::EnforceVolumeSize{on}, window());
     });
-    list_->onActivated([this](const QString& topic) { cluster_.go(u"topic"_s, {topic, u"storage"_s}); });
+    list_->onActivated(
+        [this](const RowKey& topic) { cluster_.go(u"topic"_s, {topic.name(), u"storage"_s}); });
     connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
     refreshTimer_.setSingleShot(true);
     connect(&refreshTimer_, &QTimer::timeout, this, &StoragePage::refresh);

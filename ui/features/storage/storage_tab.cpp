@@ -43,14 +43,17 @@ StorageTab::StorageTab(ClusterContext& cluster, const QString& topic, QWidget* p
 }
 
 void StorageTab::buildTable() {
-    list_ = new TableCard(u"topic-tiers"_s, tr("Tiers by partition"),
-                          withTierColumns({{tr("Partition"), true}, {tr("Offsets")}}), this);
+    list_ = new TableCard(
+        u"topic-tiers"_s, tr("Tiers by partition"),
+        withTierColumns({{TierColumn::name, tr("Partition"), true}, {TierColumn::detail, tr("Offsets")}}),
+        this);
     DataTable& table = list_->table();
-    table.setItemDelegateForColumn(1, new TierBarDelegate(&table));
-    table.setStretchColumn(1);
+    table.setItemDelegateForColumn(columnIndex(TierColumn::detail), new TierBarDelegate(&table));
+    table.setStretchColumn(TierColumn::detail);
     table.verticalHeader()->setDefaultSectionSize(TierBarDelegate::rowHeight());
-    list_->onActivated(
-        [this](const QString& partition) { cluster_.go(u"xray"_s, {u"topic"_s, qt(topic_), partition}); });
+    list_->onActivated([this](const RowKey& partition) {
+        cluster_.go(u"xray"_s, {u"topic"_s, qt(topic_), format::id(partition.number().value_or(0))});
+    });
     connect(&list_->empty(), &EmptyState::triggered, this, &StorageTab::edit);
 }
 

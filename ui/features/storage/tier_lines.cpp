@@ -45,21 +45,25 @@ LineCell tierStateCell(const TierTotals& totals) {
 
 Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
     const api::RemoteLogState& remote = totals.remote;
-    const auto add = [&](const QString& text, const QVariant& order, const QString& toolTip) {
-        line.cells.push_back(isTiered && !totals.sizeUnknown ? LineCell{text, order, toolTip}
-                                                             : LineCell{QString(format::none), order});
+    const auto remoteCell = [&](const QString& text, const QVariant& order, const QString& toolTip) {
+        return isTiered && !totals.sizeUnknown ? LineCell{text, order, toolTip}
+                                               : LineCell{QString(format::none), order};
     };
-    line.cells.push_back({totals.sizeUnknown ? QString(format::none) : format::bytes(totals.localSize),
-                          qint64{totals.localSize}, TierLines::tr("The size of one replica")});
-    add(format::bytes(remote.size), qint64{remote.size},
-        TierLines::tr("Remote segments: %1").arg(format::number(remote.segments)));
-    add(format::bytes(remote.copy_lag_bytes), qint64{remote.copy_lag_bytes},
-        TierLines::tr("Closed segments that are not copied yet: %1")
-            .arg(format::number(remote.copy_lag_segments)));
-    add(format::byteRate(remote.fetch_bytes_rate), remote.fetch_bytes_rate, u"RemoteFetchBytesPerSec"_s);
-    line.cells.push_back(isTiered ? tierStateCell(totals)
-                                  : pillCell(TierLines::tr("Not tiered"), style::colors().neutral,
-                                             u"remote.storage.enable=false"_s));
+
+    line[TierColumn::local] = {totals.sizeUnknown ? QString(format::none) : format::bytes(totals.localSize),
+                               qint64{totals.localSize}, TierLines::tr("The size of one replica")};
+    line[TierColumn::remote] =
+        remoteCell(format::bytes(remote.size), qint64{remote.size},
+                   TierLines::tr("Remote segments: %1").arg(format::number(remote.segments)));
+    line[TierColumn::copyLag] =
+        remoteCell(format::bytes(remote.copy_lag_bytes), qint64{remote.copy_lag_bytes},
+                   TierLines::tr("Closed segments that are not copied yet: %1")
+                       .arg(format::number(remote.copy_lag_segments)));
+    line[TierColumn::remoteReads] = remoteCell(format::byteRate(remote.fetch_bytes_rate),
+                                               remote.fetch_bytes_rate, u"RemoteFetchBytesPerSec"_s);
+    line[TierColumn::state] = isTiered ? tierStateCell(totals)
+                                       : pillCell(TierLines::tr("Not tiered"), style::colors().neutral,
+                                                  u"remote.storage.enable=false"_s);
     return line;
 }
 
@@ -94,10 +98,11 @@ TierTotals tierTotalsOf(const api::RowStore& rows, const std::string& topic) {
 }
 
 std::vector<LinesModel::Column> withTierColumns(std::vector<LinesModel::Column> first) {
-    for (const QString& title : {TierLines::tr("Local"), TierLines::tr("Remote"), TierLines::tr("Copy lag"),
-                                 TierLines::tr("Remote reads")})
-        first.push_back({title, true});
-    first.push_back({TierLines::tr("State")});
+    first.push_back({TierColumn::local, TierLines::tr("Local"), true});
+    first.push_back({TierColumn::remote, TierLines::tr("Remote"), true});
+    first.push_back({TierColumn::copyLag, TierLines::tr("Copy lag"), true});
+    first.push_back({TierColumn::remoteReads, TierLines::tr("Remote reads"), true});
+    first.push_back({TierColumn::state, TierLines::tr("State")});
     return first;
 }
 
@@ -107,9 +112,11 @@ std::vector<Line> partitionTierLines(const api::RowStore& rows, const std::strin
          at != rows.partitions.end() && at->first.topic == topic; ++at) {
         TierTotals totals;
         totals.add(at->second);
-        lines.push_back(withTierCells(
-            {format::id(at->first.partition), {idCell(at->first.partition), tierBarCell(at->second)}}, totals,
-            true));
+
+        Line line(at->first.partition);
+        line[TierColumn::name] = idCell(at->first.partition);
+        line[TierColumn::detail] = tierBarCell(at->second);
+        lines.push_back(withTierCells(std::move(line), totals, true));
     }
     return lines;
 }
@@ -119,8 +126,11 @@ std::vector<Line> topicTierLines(const api::RowStore& rows) {
     for (const auto& [key, topic] : rows.topics) {
         if (topic.internal) continue;
         const QString name = qt(topic.name);
-        lines.push_back(withTierCells({name, {{name, {}, name}, localRetentionCell(topic)}},
-                                      tierTotalsOf(rows, topic.name), topic.remote_storage));
+
+        Line line(name);
+        line[TierColumn::name] = {name, {}, name};
+        line[TierColumn::detail] = localRetentionCell(topic);
+        lines.push_back(withTierCells(std::move(line), tierTotalsOf(rows, topic.name), topic.remote_storage));
     }
     return lines;
 }

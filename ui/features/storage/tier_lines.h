@@ -6,6 +6,9 @@
 
 namespace ui {
 
+/// `detail` is a topic's local retention or a partition's offsets.
+enum class TierColumn { name, detail, local, remote, copyLag, remoteReads, state };
+
 /// The sum over one or more partitions.
 struct TierTotals {
     api::RemoteLogState remote; ///< Has the first error of each kind. Its offsets are not used.

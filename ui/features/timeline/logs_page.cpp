@@ -16,6 +16,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class LogColumn { time, level, node, category, message };
+
+struct LogLineKey {
+    std::int64_t id = 0;
+    std::int64_t timeMs = 0;
+    std::strong_ordering operator<=>(const LogLineKey&) const = default;
+};
+
 /// Values of the source filter. The others are node names.
 constexpr auto component_source_prefix = "component:"_L1, program_source = "program"_L1;
 
@@ -37,12 +45,15 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
                         {{tr("All levels"), 0}, {u"≥ info"_s, 2}, {u"≥ warn"_s, 3}, {u"error"_s, 4}}, this);
     column->addLayout(filterBar(searchEdit_, {source_, category_, level_}, {}));
     column->addWidget(banner_ = new Banner(this));
-    column->addWidget(
-        list_ = new TableCard(u"logs"_s, tr("Logs"),
-                              {{tr("Time")}, {tr("Level")}, {tr("Node")}, {tr("Category")}, {tr("Message")}},
-                              this),
-        1);
-    list_->table().setStretchColumn(4);
+    column->addWidget(list_ = new TableCard(u"logs"_s, tr("Logs"),
+                                            {{LogColumn::time, tr("Time")},
+                                             {LogColumn::level, tr("Level")},
+                                             {LogColumn::node, tr("Node")},
+                                             {LogColumn::category, tr("Category")},
+                                             {LogColumn::message, tr("Message")}},
+                                            this),
+                      1);
+    list_->table().setStretchColumn(LogColumn::message);
     list_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
     if (cluster_) {
         addClusterButtons(*static_cast<QBoxLayout*>(column->itemAt(0)->layout()));
@@ -183,11 +194,11 @@ void LogsPage::readProgramLog() {
 }
 
 void LogsPage::showInTimeline() {
-    const QString time = list_->key().section(u' ', 1);
+    const std::int64_t timeMs = list_->key().as<LogLineKey>().value_or(LogLineKey()).timeMs;
     const auto& eventList = History::of(cluster_->bridge()).events();
-    if (eventList.empty() || time.toLongLong() < eventList.front().time_ms)
+    if (eventList.empty() || timeMs < eventList.front().time_ms)
         return banner_->showMessage(Banner::Kind::info, tr("This line is older than the timeline."));
-    showPanelTab(this, u"timeline"_s, {time});
+    showPanelTab(this, u"timeline"_s, {QString::number(timeMs)});
 }
 
 void LogsPage::onResponse(const api::LogsResponse& response) {
@@ -204,17 +215,19 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
                                         .arg(format::number(pageSize)))
              : banner_->hide();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    for (const auto& [id, it] : response.events)
-        lines_.push_back(
-            {u"%1 %2"_s.arg(id).arg(it.time_ms),
-             {{format::timeWithDate(it.time_ms, now), qint64{id}, format::absoluteTime(it.time_ms)},
-              {qt(base::name_of_enum(base::log::log_level_names, it.level)),
-               static_cast<int>(it.level),
-               {},
-               it.level >= base::log::Level::warn},
-              {qt(it.node)},
-              {qt(it.category)},
-              {qt(it.text), {}, qt(it.text)}}});
+    for (const auto& [id, it] : response.events) {
+        Line line(RowKey::of(LogLineKey{id, it.time_ms}));
+        line[LogColumn::time] = {format::timeWithDate(it.time_ms, now), qint64{id},
+                                 format::absoluteTime(it.time_ms)};
+        line[LogColumn::level] = {qt(base::name_of_enum(base::log::log_level_names, it.level)),
+                                  static_cast<int>(it.level),
+                                  {},
+                                  it.level >= base::log::Level::warn};
+        line[LogColumn::node] = {qt(it.node)};
+        line[LogColumn::category] = {qt(it.category)};
+        line[LogColumn::message] = {qt(it.text), {}, qt(it.text)};
+        lines_.push_back(std::move(line));
+    }
     if (std::ssize(lines_) > 2 * pageSize) lines_.erase(lines_.begin(), lines_.end() - 2 * pageSize);
     list_->set(lines_);
     if (isReload || atEnd) list_->table().scrollToBottom();

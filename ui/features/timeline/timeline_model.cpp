@@ -1,6 +1,7 @@
 #include "ui/features/timeline/timeline_model.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/security_text.h"
@@ -333,7 +334,7 @@ void TimelineModel::add(quint64 number, const api::Event& event) {
     if (fresh) return endInsertRows();
     for (int row = rowCount() - 1; row >= 0; --row) {
         if (&groups_[static_cast<std::size_t>(row)] != into) continue;
-        emit dataChanged(index(row, 0), index(row, columns - 1));
+        emit dataChanged(index(row, firstColumn), index(row, columns - 1));
         return;
     }
 }

@@ -1,5 +1,6 @@
 #include "ui/features/timeline/timeline_panel.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/cell_delegate.h"
@@ -158,7 +159,7 @@ void TimelinePanel::buildAxisCard() {
     axis_ = new TimelineAxis(axisCard_);
     axis_->setObjectName(u"timelineAxis"_s);
     connect(axis_, &TimelineAxis::rowSelected, this, [this](int row) {
-        const QModelIndex at = filter_.mapFromSource(model_.index(row, 0));
+        const QModelIndex at = filter_.mapFromSource(model_.index(row, firstColumn));
         table_->setCurrentIndex(at);
         table_->scrollTo(at);
     });
@@ -279,7 +280,7 @@ void TimelinePanel::refresh() {
     std::vector<TimelineMark> marks;
     qint64 last = QDateTime::currentMSecsSinceEpoch();
     for (int row = 0; needsHeight() && row < filter_.rowCount(); ++row) {
-        const int source = filter_.mapToSource(filter_.index(row, 0)).row();
+        const int source = filter_.mapToSource(filter_.index(row, firstColumn)).row();
         const TimelineGroup& it = model_.group(source);
         marks.push_back({it.timeMs, static_cast<int>(it.kind), it.count, source, severityOf(it.event)});
     }

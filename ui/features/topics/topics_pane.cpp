@@ -1,6 +1,7 @@
 #include "ui/features/topics/topics_pane.h"
 
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/column_id.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -203,7 +204,7 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
 void TopicsPane::exportCsv() {
     std::vector<api::TopicRow> rows;
     for (int row = 0; row < filter_.rowCount(); ++row)
-        rows.push_back(model_.topic(filter_.mapToSource(filter_.index(row, 0)).row()));
+        rows.push_back(model_.topic(filter_.mapToSource(filter_.index(row, firstColumn)).row()));
     saveAs(this, u"topics.csv"_s, TopicsModel::csv(rows));
 }
 

@@ -17,11 +17,23 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class TransactionColumn { transactionalId, state, producer, openFor, timeout, partitions, blocked };
+enum class TransactionPartitionColumn { topic, partition, firstOffset, lastStable, highWatermark, lastWrite };
+
+struct TransactionKey {
+    std::string id;
+    api::PartitionKey partition;
+    std::int64_t producerId = -1;
+    std::strong_ordering operator<=>(const TransactionKey&) const = default;
+};
+
 /// Hanging transactions have no ID, so they are keyed by partition and producer.
-QString keyOf(const api::Transaction& transaction) {
-    if (!isHanging(transaction)) return qt(transaction.id);
+RowKey transactionRowKey(const api::Transaction& transaction) {
+    if (!isHanging(transaction)) return RowKey::of(TransactionKey{.id = transaction.id});
+
     const api::TransactionPartition& place = transaction.places.front();
-    return u"\n%1/%2/%3"_s.arg(qt(place.topic)).arg(place.partition).arg(transaction.producer_id);
+    return RowKey::of(
+        TransactionKey{.partition = {place.topic, place.partition}, .producerId = transaction.producer_id});
 }
 
 } // namespace
@@ -33,7 +45,7 @@ TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
     auto* filter = new FilterEdit(tr("Filter transactions"), this);
     onlyOpen_ = new QCheckBox(tr("Open only"), this);
     buildTables();
-    list_->setFilter(filter, 0);
+    list_->setFilter(filter, TransactionColumn::transactionalId);
     QVBoxLayout* column = beginPage(this, tr("Transactions"), {summary_}, {abort_});
     column->addLayout(filterBar(filter, {onlyOpen_}));
     column->addWidget(makeSplitter(Qt::Vertical, list_, 3, partitions_, 2), 1);
@@ -47,21 +59,21 @@ TransactionsPage::TransactionsPage(ClusterContext& cluster, QWidget* parent)
 
 void TransactionsPage::buildTables() {
     list_ = new TableCard(u"transactions"_s, tr("Transactions"),
-                          {{tr("Transactional ID")},
-                           {tr("State")},
-                           {tr("Producer"), true},
-                           {tr("Open for"), true},
-                           {tr("Timeout"), true},
-                           {tr("Partitions"), true},
-                           {tr("Blocked"), true}},
+                          {{TransactionColumn::transactionalId, tr("Transactional ID")},
+                           {TransactionColumn::state, tr("State")},
+                           {TransactionColumn::producer, tr("Producer"), true},
+                           {TransactionColumn::openFor, tr("Open for"), true},
+                           {TransactionColumn::timeout, tr("Timeout"), true},
+                           {TransactionColumn::partitions, tr("Partitions"), true},
+                           {TransactionColumn::blocked, tr("Blocked"), true}},
                           this);
     partitions_ = new TableCard(u"transaction-partitions"_s, tr("Partitions"),
-                                {{tr("Topic")},
-                                 {tr("Partition"), true},
-                                 {tr("First offset"), true},
-                                 {tr("Last stable"), true},
-                                 {tr("High watermark"), true},
-                                 {tr("Last write"), true}},
+                                {{TransactionPartitionColumn::topic, tr("Topic")},
+                                 {TransactionPartitionColumn::partition, tr("Partition"), true},
+                                 {TransactionPartitionColumn::firstOffset, tr("First offset"), true},
+                                 {TransactionPartitionColumn::lastStable, tr("Last stable"), true},
+                                 {TransactionPartitionColumn::highWatermark, tr("High watermark"), true},
+                                 {TransactionPartitionColumn::lastWrite, tr("Last write"), true}},
                                 this);
     partitions_->showTitle();
     for (TableCard* card : {list_, partitions_}) card->table().setTextElideMode(Qt::ElideMiddle);
@@ -72,10 +84,14 @@ void TransactionsPage::buildTables() {
             QGuiApplication::clipboard()->setText(isHanging(*it) ? QString::number(it->producer_id)
                                                                  : qt(it->id));
     });
-    partitions_->onActivated([this](const QString& key) {
-        const QString first = partitions_->table().currentIndex().siblingAtColumn(2).data().toString();
-        if (first != format::none)
-            cluster_.go(u"topic"_s, {key.section(u'/', 0, 0), u"records"_s, key.section(u'/', 1), first});
+    partitions_->onActivated([this](const RowKey& key) {
+        const auto place = key.as<api::PartitionKey>();
+        const int offsetColumn = columnIndex(TransactionPartitionColumn::firstOffset);
+        const QString first =
+            partitions_->table().currentIndex().siblingAtColumn(offsetColumn).data().toString();
+        if (!place || first == format::none) return;
+
+        cluster_.go(u"topic"_s, {qt(place->topic), u"records"_s, format::id(place->partition), first});
     });
 }
 
@@ -105,18 +121,23 @@ void TransactionsPage::refresh() {
         if (onlyOpen_->isChecked() && !isOpen(it)) continue;
         const qint64 age = it.started_ms ? std::max<qint64>(0, now - *it.started_ms) : -1;
         const QString help = tr("Producer ID %1, epoch %2").arg(it.producer_id).arg(it.producer_epoch);
-        lines.push_back(
-            {keyOf(it),
-             {{isHanging(it) ? tr("producer %1").arg(it.producer_id) : qt(it.id), {}, {}},
-              pillCell(transactionStateText(it), transactionStateColors(it), transactionStateHelp(it)),
-              {u"%1/%2"_s.arg(it.producer_id).arg(it.producer_epoch), qlonglong{it.producer_id}, help},
-              {age >= 0 ? format::durationMs(std::max<qint64>(1, age / 1000) * 1000) : QString(format::none),
-               age, it.started_ms ? format::absoluteTime(*it.started_ms) : QString()},
-              {it.timeout_ms > 0 ? format::durationMs(it.timeout_ms) : QString(format::none),
-               it.timeout_ms,
-               {}},
-              countCell(static_cast<qint64>(it.places.size())),
-              countCell(behind, tr("Records that read_committed consumers cannot see yet"))}});
+
+        Line line(transactionRowKey(it));
+        line[TransactionColumn::transactionalId] = {isHanging(it) ? tr("producer %1").arg(it.producer_id)
+                                                                  : qt(it.id)};
+        line[TransactionColumn::state] =
+            pillCell(transactionStateText(it), transactionStateColors(it), transactionStateHelp(it));
+        line[TransactionColumn::producer] = {u"%1/%2"_s.arg(it.producer_id).arg(it.producer_epoch),
+                                             qlonglong{it.producer_id}, help};
+        line[TransactionColumn::openFor] = {
+            age >= 0 ? format::durationMs(std::max<qint64>(1, age / 1000) * 1000) : QString(format::none),
+            age, it.started_ms ? format::absoluteTime(*it.started_ms) : QString()};
+        line[TransactionColumn::timeout] = {
+            it.timeout_ms > 0 ? format::durationMs(it.timeout_ms) : QString(format::none), it.timeout_ms};
+        line[TransactionColumn::partitions] = countCell(static_cast<qint64>(it.places.size()));
+        line[TransactionColumn::blocked] =
+            countCell(behind, tr("Records that read_committed consumers cannot see yet"));
+        lines.push_back(std::move(line));
     }
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
@@ -133,7 +154,7 @@ void TransactionsPage::refresh() {
 
 const api::Transaction* TransactionsPage::current() const {
     if (!list_->table().selectionModel()->hasSelection()) return nullptr;
-    const auto found = std::ranges::find(transactions_, list_->key(), keyOf);
+    const auto found = std::ranges::find(transactions_, list_->key(), transactionRowKey);
     return found == transactions_.end() ? nullptr : &*found;
 }
 
@@ -155,14 +176,17 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
                 watermark = row->second.high_watermark;
             }
             const QString written = place.written_ms ? format::relativeTime(*place.written_ms, now) : u"—"_s;
-            lines.push_back(
-                {u"%1/%2"_s.arg(qt(place.topic)).arg(place.partition),
-                 {{qt(place.topic), {}, {}},
-                  {QString::number(place.partition), place.partition, {}},
-                  idCell(place.first_offset),
-                  idCell(stable, tr("Last stable offset: read_committed consumers read up to here")),
-                  idCell(watermark, tr("read_uncommitted consumers read up to here")),
-                  {written, qlonglong{place.written_ms.value_or(-1)}, {}}}});
+
+            Line line(RowKey::of(api::PartitionKey{place.topic, place.partition}));
+            line[TransactionPartitionColumn::topic] = {qt(place.topic)};
+            line[TransactionPartitionColumn::partition] = {QString::number(place.partition), place.partition};
+            line[TransactionPartitionColumn::firstOffset] = idCell(place.first_offset);
+            line[TransactionPartitionColumn::lastStable] =
+                idCell(stable, tr("Last stable offset: read_committed consumers read up to here"));
+            line[TransactionPartitionColumn::highWatermark] =
+                idCell(watermark, tr("read_uncommitted consumers read up to here"));
+            line[TransactionPartitionColumn::lastWrite] = {written, qlonglong{place.written_ms.value_or(-1)}};
+            lines.push_back(std::move(line));
         }
     std::ranges::sort(lines, {}, &Line::key);
     partitions_->setVisible(!lines.empty());

@@ -1,5 +1,6 @@
 #include "ui/shell/sidebar/page_list.h"
 
+#include "ui/core/models/column_id.h"
 #include "ui/shell/navigation_row_delegate.h"
 
 #include <QKeyEvent>
@@ -47,7 +48,7 @@ PageList::PageList(const PaneRegistry& registry, QWidget* parent) : QTreeWidget(
         for (const PaneInfo* pane : registry.panes(PaneArea::page)) {
             if (pane->perApplication || !pane->parent.isEmpty() || pane->section != section) continue;
             auto* row = new QTreeWidgetItem(header ? header : invisibleRootItem(), {pane->title});
-            row->setData(0, NavigationRowDelegate::iconName, pane->icon);
+            row->setData(firstColumn, NavigationRowDelegate::iconName, pane->icon);
             rows_.emplace_back(pane, row);
         }
         if (header) header->setExpanded(QSettings().value(sectionKeys_.at(header), true).toBool());
@@ -65,7 +66,7 @@ QTreeWidgetItem* PageList::addSection(PaneSection section) {
     const auto [name, title] = sectionNames(section);
     if (name.isEmpty()) return nullptr;
     auto* header = new QTreeWidgetItem(this, {title});
-    header->setData(0, NavigationRowDelegate::isSection, true);
+    header->setData(firstColumn, NavigationRowDelegate::isSection, true);
     sectionKeys_.emplace(header, u"sidebar/"_s + name);
     return header;
 }
@@ -75,7 +76,7 @@ void PageList::refresh(const ClusterContext* cluster) {
     for (const auto& [pane, row] : rows_) {
         const auto tabs = cluster ? registry_.tabsOf(*pane, *cluster) : std::vector<const PaneInfo*>();
         const bool listed = !tabs.empty();
-        if (listed) row->setData(0, page_role, tabs.front()->id);
+        if (listed) row->setData(firstColumn, page_role, tabs.front()->id);
         if (row->isHidden() == listed) row->setHidden(!listed);
         used[row->parent()] |= listed;
         QString count;
@@ -83,8 +84,8 @@ void PageList::refresh(const ClusterContext* cluster) {
             const QString ofTab = tab->count ? tab->count(*cluster) : QString();
             if (tab == pane || ofTab.startsWith(u'⚠')) count = ofTab;
         }
-        row->setData(0, NavigationRowDelegate::trailing, count);
-        row->setData(0, Qt::AccessibleDescriptionRole, count);
+        row->setData(firstColumn, NavigationRowDelegate::trailing, count);
+        row->setData(firstColumn, Qt::AccessibleDescriptionRole, count);
     }
     for (const auto& [header, key] : sectionKeys_)
         if (header->isHidden() == used[header]) header->setHidden(!used[header]);
@@ -107,7 +108,8 @@ QStringList PageList::pages() const {
 }
 
 void PageList::activate(QTreeWidgetItem* item) {
-    if (!sectionKeys_.contains(item)) return emit pageSelected(item->data(0, page_role).toString(), false);
+    if (!sectionKeys_.contains(item))
+        return emit pageSelected(item->data(firstColumn, page_role).toString(), false);
     item->setExpanded(!item->isExpanded());
 }
 
@@ -120,7 +122,7 @@ void PageList::keyPressEvent(QKeyEvent* event) {
     QTreeWidget::keyPressEvent(event);
     QTreeWidgetItem* now = currentItem();
     if (now && now != before && !sectionKeys_.contains(now))
-        emit pageSelected(now->data(0, page_role).toString(), true);
+        emit pageSelected(now->data(firstColumn, page_role).toString(), true);
 }
 
 // The style would paint a square selection behind the delegate's rounded one.

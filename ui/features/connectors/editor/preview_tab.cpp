@@ -15,6 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class ConnectorPreviewColumn { partition, offset, topic, result };
+
 QString previewValue(const std::string& json) {
     constexpr std::size_t max_bytes = 8000;
     return json.size() > max_bytes ? qt(json.substr(0, max_bytes)) + u'…' : qt(json);
@@ -56,9 +58,12 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
     topicChosen_ = failedRecord_.has_value();
     QVBoxLayout* column = beginTab(
         this, lineOf({topic_, makeButton(tr("Refresh"), "refreshPreview", this, [this] { run(); })}, {}));
-    table_ =
-        new TableCard(u"connectorPreview"_s, tr("Preview"),
-                      {{tr("Partition"), true}, {tr("Offset"), true}, {tr("Topic")}, {tr("Result")}}, this);
+    table_ = new TableCard(u"connectorPreview"_s, tr("Preview"),
+                           {{ConnectorPreviewColumn::partition, tr("Partition"), true},
+                            {ConnectorPreviewColumn::offset, tr("Offset"), true},
+                            {ConnectorPreviewColumn::topic, tr("Topic")},
+                            {ConnectorPreviewColumn::result, tr("Result")}},
+                           this);
     column->addWidget(table_, 1);
     column->addWidget(
         stages_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Stages of the record"), this), 1);
@@ -69,7 +74,7 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
         run();
     });
     connect(table_, &TableCard::selectionChanged, this,
-            [this] { stages_->setCode(stageTexts_.value(table_->key().toInt())); });
+            [this] { stages_->setCode(stageTexts_.value(table_->key().number().value_or(0))); });
 }
 
 void PreviewTab::run() {
@@ -113,21 +118,23 @@ void PreviewTab::showMessage(const QString& title, const QString& message) {
 void PreviewTab::showResults(const std::vector<api::Record>& records,
                              const api::ConnectorPreviewResponse& response) {
     std::vector<Line> lines;
-    QString firstError;
+    RowKey firstError;
     for (std::size_t i = 0; i < std::min(records.size(), response.records.size()); ++i) {
         if (response.records[i].empty()) continue;
         const api::PreviewStage& last = response.records[i].back();
-        lines.push_back({QString::number(stageTexts_.size()),
-                         {idCell(records[i].partition),
-                          idCell(records[i].offset),
-                          {qt(last.topic)},
-                          previewResultCell(last)}});
+
+        Line line(stageTexts_.size());
+        line[ConnectorPreviewColumn::partition] = idCell(records[i].partition);
+        line[ConnectorPreviewColumn::offset] = idCell(records[i].offset);
+        line[ConnectorPreviewColumn::topic] = {qt(last.topic)};
+        line[ConnectorPreviewColumn::result] = previewResultCell(last);
+        lines.push_back(std::move(line));
         stageTexts_ << previewStagesText(records[i], response.records[i]);
         if (firstError.isEmpty() && !last.error.empty()) firstError = lines.back().key;
     }
     table_->set(std::move(lines));
     stages_->show();
-    table_->select(firstError.isEmpty() ? u"0"_s : firstError);
+    table_->select(firstError.isEmpty() ? RowKey(0) : firstError);
 }
 
 } // namespace ui

@@ -15,8 +15,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+enum class HotKeyColumn { key, records, share };
+
 enum AnalysisCount { recordCount, keyCount, nullKeyCount, nullValueCount, skewCount };
-enum HotKeyColumn { hotKeyColumn, hotRecordsColumn, hotShareColumn };
 
 /// Draws a share as text above a bar. The cell sorts by the bar's length, from 0 to 1.
 class ShareDelegate : public CellDelegate {
@@ -52,16 +53,20 @@ AnalysisReport::AnalysisReport(QWidget* parent) : QScrollArea(parent), counts_(n
     grid->addWidget((nulls_ = makeChart(tr("Nulls"))).card, 0, 1);
     grid->addWidget((valueSizes_ = makeChart(tr("Value size"))).card, 1, 0);
     grid->addWidget((keySizes_ = makeChart(tr("Key size"))).card, 1, 1);
-    hotKeys_ =
-        new TableCard({}, tr("Hottest keys"), {{tr("Key")}, {tr("Records"), true}, {tr("Share")}}, this);
+    hotKeys_ = new TableCard({}, tr("Hottest keys"),
+                             {{HotKeyColumn::key, tr("Key")},
+                              {HotKeyColumn::records, tr("Records"), true},
+                              {HotKeyColumn::share, tr("Share")}},
+                             this);
     hotKeys_->showTitle();
     hotKeys_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    hotKeys_->table().setStretchColumn(hotKeyColumn);
-    hotKeys_->table().setItemDelegateForColumn(hotShareColumn, new ShareDelegate(this));
-    hotKeys_->table().sortByColumn(hotRecordsColumn, Qt::DescendingOrder);
+    hotKeys_->table().setStretchColumn(HotKeyColumn::key);
+    hotKeys_->table().setItemDelegateForColumn(columnIndex(HotKeyColumn::share), new ShareDelegate(this));
+    hotKeys_->table().sortByColumn(columnIndex(HotKeyColumn::records), Qt::DescendingOrder);
     hotKeys_->table().horizontalHeader()->setSortIndicatorShown(false);
-    hotKeys_->onActivated([this](const QString& index) {
-        const api::KeyStatistics& key = statistics_.hot_keys.at(index.toUInt());
+    hotKeys_->onActivated([this](const RowKey& row) {
+        const auto index = static_cast<std::size_t>(row.number().value_or(0));
+        const api::KeyStatistics& key = statistics_.hot_keys.at(index);
         if (std::ssize(key.prefix) == key.size) emit keyActivated(key.prefix);
     });
     grid->addWidget(hotKeys_, 0, 2, 2, 1);
@@ -177,10 +182,12 @@ void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
                         : tr("This is the start of a key of %1.").arg(format::bytes(key.size)));
         const double length =
             static_cast<double>(key.records) / static_cast<double>(statistics_.hot_keys.front().records);
-        lines.push_back({QString::number(lines.size()),
-                         {{text, {}, tip.join(u' ')},
-                          {atLeast + format::number(key.records), qint64{key.records}, accuracy},
-                          {atLeast + format::percent(shareOf(key.records)), length, accuracy}}});
+
+        Line line(lines.size());
+        line[HotKeyColumn::key] = {text, {}, tip.join(u' ')};
+        line[HotKeyColumn::records] = {atLeast + format::number(key.records), qint64{key.records}, accuracy};
+        line[HotKeyColumn::share] = {atLeast + format::percent(shareOf(key.records)), length, accuracy};
+        lines.push_back(std::move(line));
     }
     hotKeys_->set(std::move(lines));
     if (statistics_.distinct_keys == 0)

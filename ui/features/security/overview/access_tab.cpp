@@ -10,11 +10,20 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+enum class EntryPointColumn { entryPoint, reachableFrom, authentication, rights };
+
+} // namespace
+
 AccessTab::AccessTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     warnings_ = new Banner(this);
-    entryPoints_ = new TableCard(
-        u"entryPoints"_s, tr("Entry points"),
-        {{tr("Entry point")}, {tr("Reachable from")}, {tr("Authentication")}, {tr("Rights")}}, this);
+    entryPoints_ = new TableCard(u"entryPoints"_s, tr("Entry points"),
+                                 {{EntryPointColumn::entryPoint, tr("Entry point")},
+                                  {EntryPointColumn::reachableFrom, tr("Reachable from")},
+                                  {EntryPointColumn::authentication, tr("Authentication")},
+                                  {EntryPointColumn::rights, tr("Rights")}},
+                                 this);
 
     QVBoxLayout* column = beginTab(this);
     column->addWidget(warnings_);
@@ -39,11 +48,14 @@ void AccessTab::refresh() {
         const bool isBypass = std::ranges::count(access.warnings, entry, &api::AccessWarning::entry) > 0;
         const QString sources = entrySourcesText(entry);
         const QString rights = displayName(entry.is_blocked() ? api::Rights::nothing : entry.rights);
-        lines.push_back({u"%1"_s.arg(lines.size(), 3),
-                         {{.text = qt(api::entry_point_label(entry))},
-                          {.text = sources, .toolTip = sources},
-                          {.text = displayName(entry.authentication), .isBad = isBypass},
-                          {.text = rights, .toolTip = rights}}});
+
+        Line line(lines.size());
+        line[EntryPointColumn::entryPoint] = {.text = qt(api::entry_point_label(entry))};
+        line[EntryPointColumn::reachableFrom] = {.text = sources, .toolTip = sources};
+        line[EntryPointColumn::authentication] = {.text = displayName(entry.authentication),
+                                                  .isBad = isBypass};
+        line[EntryPointColumn::rights] = {.text = rights, .toolTip = rights};
+        lines.push_back(std::move(line));
     }
     entryPoints_->set(std::move(lines));
 
