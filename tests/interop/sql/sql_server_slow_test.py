@@ -206,7 +206,7 @@ class SqlServerTest(unittest.TestCase):
     def test_bad_commands_fail_alone(self):
         with self.sql_server() as sql:
             sql.execute(self.events)
-            bad = json.dumps({'ripariumPlanVersion': 1, 'validatedAt': 1, 'statement': 'CREATE NONSENSE;'})
+            bad = json.dumps({'ripariumPlanVersion': 3, 'validatedAt': 1, 'statement': 'CREATE NONSENSE;'})
             self.produce(self.command_topic, [bad, b'\xff', None, '[' * 100_000, '{"statement": "DROP STREAM events;"}'])
             sql.execute(COUNTS)
             sql.stop()

@@ -82,16 +82,12 @@ class JdbcSinkTest implements WorkerEnvironment {
         return true;
     }
 
-    private Translation update(Map<String, String> stored, String... settings) {
+    private Translation translate(String... settings) {
         Map<String, String> config = new HashMap<>(Map.of("connector.class", JdbcSinkTranslation.CONFLUENT));
         Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
-        Translation translation = new Translator(TranslationRules.load(), this).translate(config, () -> stored);
+        Translation translation = new Translator(TranslationRules.load(), this).translate(config);
         assertEquals(config, Translation.undo(translation.config(), translation.config()));
         return translation;
-    }
-
-    private Translation translate(String... settings) {
-        return update(Map.of(), settings);
     }
 
     private SinkRecord transform(Object key, Struct value, String... settings) {
@@ -129,18 +125,6 @@ class JdbcSinkTest implements WorkerEnvironment {
         Map<String, String> rest = translation.config();
         rest.keySet().removeAll(Set.of("connection.url", "connection.pwd"));
         assertFalse((rest + " " + translation.errors()).contains("hunter2"));
-    }
-
-    @Test
-    void aConnectorOfAnEarlierVersionKeepsItsTablesThroughUpdates() {
-        Map<String, String> stored = Map.of("connector.class", JdbcSinkTranslation.DEBEZIUM,
-                "riparium.original.connector.class", JdbcSinkTranslation.CONFLUENT);
-        for (int i = 0; i < 2; i++) {
-            stored = update(stored, "table.name.format=Orders").config();
-            assertEquals("Orders", stored.get("collection.name.format"));
-            assertFalse(stored.containsKey("quote.identifiers") || stored.containsKey("collection.naming.strategy"));
-        }
-        assertEquals("true", update(translate().config()).get("quote.identifiers"));
     }
 
     @Test

@@ -39,16 +39,12 @@ class KeyTableTest implements WorkerEnvironment {
     }
 
     /** {@code settings} are separated by spaces. */
-    private Translation update(Map<String, String> stored, String connector, String settings) {
+    private Translation translate(String connector, String settings) {
         Map<String, String> config = new HashMap<>(Map.of("connector.class", connector));
         Stream.of(settings.split(" ")).map(setting -> setting.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
-        Translation translation = new Translator(RULES, this).translate(config, () -> stored);
+        Translation translation = new Translator(RULES, this).translate(config);
         assertEquals(config, Translation.undo(translation.config(), translation.config()));
         return translation;
-    }
-
-    private Translation translate(String connector, String settings) {
-        return update(Map.of(), connector, settings);
     }
 
     @Test
@@ -105,17 +101,6 @@ class KeyTableTest implements WorkerEnvironment {
         assertEquals(List.of("1", "400-", "true"),
                 Stream.of("max.retries", "retry.on.status.codes", KeyTable.COMPATIBLE).map(replaced::get).toList());
         assertEquals(List.of(), translate(OWN_HTTP, "max.retries=1").notices());
-    }
-
-    @Test
-    void aConnectorOfAnEarlierVersionKeepsItsDefaultsThroughUpdates() {
-        Map<String, String> stored = Map.of("connector.class", OWN_HTTP, "riparium.original.connector.class", HTTP);
-        for (int i = 0; i < 2; i++) {
-            stored = update(stored, HTTP, "value.converter=io.confluent.connect.json.JsonSchemaConverter").config();
-            assertFalse(stored.containsKey(KeyTable.COMPATIBLE) || stored.containsKey("retry.on.status.codes"));
-            assertEquals("BASE64", stored.get("value.converter.decimal.format"));
-        }
-        assertTrue(update(translate(HTTP, "a=b").config(), HTTP, "a=c").has(KeyTable.COMPATIBLE));
     }
 
     @Test

@@ -86,16 +86,7 @@ void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
                                            const router::Responder::Callback& callback) {
     list([this, callback, extended = std::move(dump)](const api::ResponseBody& listing) mutable {
         if (const auto* listed = listing.get_if<api::ConnectorsResponse>()) {
-            const auto& specs =
-                extended.resources.connectors.emplace(api::connector_specs_of(listed->connectors));
-            for (const api::ConnectorStatus& it : listed->connectors)
-                if (std::ranges::any_of(it.notices, is_old_translation_notice) &&
-                    std::ranges::count(specs, it.ref.name, &api::ConnectorSpec::name) > 0)
-                    extended.warnings.push_back(
-                        "Connector " + it.ref.name +
-                        ": An earlier version created it. If it is created again, it gets the defaults of "
-                        "the classes that it names, such as another s3.region or other table names. Set the "
-                        "keys that you rely on.");
+            extended.resources.connectors = api::connector_specs_of(listed->connectors);
         } else if (const auto& failed = listing.get<api::Failed>();
                    !failed.is(base::ErrorCategory::not_supported)) {
             api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,

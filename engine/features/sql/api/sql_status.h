@@ -36,7 +36,6 @@ struct SqlQuery {
     std::vector<std::string> source_topics, sinks, sink_topics;
     std::string error;
     std::map<std::string, std::string> properties{}; ///< See DescribeSqlCatalog::with_properties.
-    bool has_old_dialect = false; ///< An earlier version stored it, and it keeps that meaning.
     bool operator==(const SqlQuery&) const = default;
 };
 

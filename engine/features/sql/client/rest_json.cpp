@@ -127,8 +127,7 @@ api::SqlQuery parse_query(const base::JsonObject& json) {
             .sinks = base::texts_at(json, "sinks"),
             .sink_topics = base::texts_at(json, "sinkKafkaTopics"),
             .error = text_at(json, "error"),
-            .properties = std::move(properties),
-            .has_old_dialect = json.contains("ripariumOldPlanVersion")};
+            .properties = std::move(properties)};
 }
 
 api::SqlCatalogResponse parse_catalog(const base::Json& entities, const ServerInfo& server) {

@@ -139,12 +139,6 @@ void SqlResourceService::add_to_dump(api::ResourcesResponse dump,
         api::ResourcesResponse result = extended;
         if (state) {
             result.resources.sql = scripts_of(*state);
-            for (const api::SqlQuery& query : state->catalog.queries)
-                if (query.has_old_dialect)
-                    result.warnings.push_back(
-                        "SQL query " + query.id +
-                        ": An earlier version created it. If it is created again, some casts and functions "
-                        "give other results, such as LOG(x), which was LN(x). Check its statement.");
         } else if (!state.error().is(base::ErrorCategory::not_supported)) {
             api::add_unread_part(result, api::DumpGap::Part::jobs, state.error(),
                                  "The SQL statements cannot be read. " + state.error().detail);

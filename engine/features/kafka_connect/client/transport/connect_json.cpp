@@ -46,27 +46,10 @@ TaskCounters parse_counters(const base::JsonObject& json) {
     return counters;
 }
 
-/// The same conditions as in Translator.java and JdbcSinkTranslation.java, which only run on an update.
-bool has_old_translation(const base::JsonObject& config) {
-    const auto is_replaced_by = [&](const std::string& key, std::string_view package) {
-        const base::Json* name = config.if_contains(key);
-        return name && name->is_string() && name->get_string().starts_with(package) &&
-               config.contains("riparium.original." + key);
-    };
-    for (const std::string key : {"connector.class", "key.converter", "value.converter"})
-        if (is_replaced_by(key, "io.riparium.") &&
-            !config.contains((key == "connector.class" ? "" : key + '.') + "riparium.compatible"))
-            return true;
-    return is_replaced_by("connector.class", "io.debezium.connector.jdbc.") &&
-           !config.contains("transforms.ripariumJdbc.type");
-}
-
 std::vector<std::string> parse_connector_notices(const base::JsonObject& config) {
     std::vector<std::string> notices;
     if (const base::Json* stored = config.if_contains("riparium.notices"); stored && stored->is_string())
         notices = base::split(stored->get_string().subview(0, 16 << 10), '\n');
-    if (has_old_translation(config) && std::ranges::none_of(notices, is_old_translation_notice))
-        notices.push_back(std::string(old_translation_notice) + ", so it keeps that version's defaults.");
     return notices;
 }
 

@@ -7,12 +7,6 @@
 
 namespace kafka_connect {
 
-/// Starts the notice of a connector that keeps an old translation. The worker extension writes it too.
-inline constexpr std::string_view old_translation_notice = "An earlier version created this connector";
-inline bool is_old_translation_notice(std::string_view notice) {
-    return notice.starts_with(old_translation_notice);
-}
-
 using base::elements_of;
 using base::members_of;
 

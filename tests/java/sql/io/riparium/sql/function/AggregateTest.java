@@ -80,7 +80,7 @@ class AggregateTest {
     void offsetsOrderTheValuesOfMergedSessions() {
         AggregateFunction latest =
                 FunctionRegistry.aggregate("LATEST_BY_OFFSET", List.of(new Argument.Value(Primitive.STRING, null)),
-                        Dialect.LATEST);
+                        FunctionConfig.DEFAULT);
         Object newer = latest.add(latest.init(), new Object[]{"newer"}, 9);
         Object older = latest.add(latest.init(), new Object[]{"older"}, 3);
         assertEquals("newer", latest.result(latest.merge(newer, older)));
@@ -110,6 +110,7 @@ class AggregateTest {
         for (Object x : (List<?>) FunctionCases.evaluate(array)) {
             rows.add(arguments.stream().map(argument -> FunctionCases.evaluate(argument, x)).toArray());
         }
-        return new Group(FunctionRegistry.aggregate(call.name(), FunctionCases.arguments(call, scope), Dialect.LATEST), rows);
+        return new Group(FunctionRegistry.aggregate(call.name(), FunctionCases.arguments(call, scope), FunctionConfig.DEFAULT),
+                rows);
     }
 }

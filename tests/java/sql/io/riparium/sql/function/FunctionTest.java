@@ -74,7 +74,7 @@ class FunctionTest {
             return null;
         }
         TableFunction function =
-                FunctionRegistry.table(call.name(), FunctionCases.arguments(call, Scope.EMPTY), Dialect.LATEST);
+                FunctionRegistry.table(call.name(), FunctionCases.arguments(call, Scope.EMPTY), FunctionConfig.DEFAULT);
         Object array = FunctionCases.evaluate(ExpressionCompiler.compile(call.arguments().get(0), Scope.EMPTY));
         return new Compiled(new ArrayOf(function.type()), row -> function.apply(new Object[]{array}));
     }

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLogTest {
@@ -89,32 +88,15 @@ class CommandLogTest {
         assertThrows(SqlException.class, () -> validate(statement));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            LOG(100)                                    | 4.605170185988092 | 2.0
-            CAST('yes' AS BOOLEAN)                      | true              | false
-            TRANSFORM(ARRAY['y'], x => CAST(x AS BOOLEAN)) | [true]         | [false]
-            URL_EXTRACT_PARAMETER('/?a', 'a') IS NULL   | false             | true
-            TO_JSON_STRING(CAST('08:15:00' AS TIME))    | "08:15:00"        | "08:15"
-            """)
-    void aStoredQueryKeepsTheResultsOfItsVersion(String expression, String first, String second) {
-        for (int version = 1; version <= 2; version++) {
-            String statement = "CREATE STREAM o" + version + " AS SELECT " + expression + " AS x FROM s;";
-            Map<String, String> facts = validate(statement).facts();
-            String id = append(new Command(version, offset, statement, Map.of(), facts, Map.of())).queryId();
-            Object value = log.state().queries().get(id).plan().projection().values().get(0).evaluator().evaluate(new Object[4]);
-            assertEquals(version == 1 ? first : second, String.valueOf(value));
-        }
-    }
+    @Test
+    void runsNothingFromTheTopicOfAnEarlierBuild() {
+        CommandLog earlier = new CommandLog();
+        Command command = new Command(Planner.VERSION - 1, 0, "CREATE TYPE t AS INT;", Map.of(), Map.of(), Map.of());
 
-    @ParameterizedTest
-    @ValueSource(strings = {"CREATE STREAM copy AS SELECT STRUCT(b := CAST('AQ==' AS BYTES))->* FROM s;",
-            "CREATE TABLE copy WITH (RETENTION_MS = 5) AS SELECT v, COLLECT_LIST(v) FROM s GROUP BY v;"})
-    void replaysWhatOnlyVersion1Accepted(String statement) {
-        assertThrows(SqlException.class, () -> validate(statement));
-        Map<String, String> ignored = Map.of("ksql.functions.collect_list.limit", "many", "ksql.sink.partitions", "4");
-        Map<String, String> facts = validate(COPY).facts();
-        assertEquals(CommandLog.Status.SUCCESS, append(new Command(1, offset, statement, ignored, facts, Map.of())).status());
+        earlier.apply(0, null, command.encode());
+
+        assertEquals(CommandLog.Owner.EARLIER_BUILD, earlier.owner());
+        assertEquals(ServiceState.EMPTY, earlier.state());
     }
 
     @Test
@@ -139,7 +121,7 @@ class CommandLogTest {
 
     private Command validate(String statement) {
         RecordedFacts facts = RecordedFacts.recording(CLUSTER);
-        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, plan -> Map.of(), Planner.VERSION);
+        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, plan -> Map.of());
         Map<TopicPartition, OffsetAndMetadata> startOffsets =
                 Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100 * offset, Optional.of(3), ""));
         return new Command(Planner.VERSION, offset, statement, Map.of(), facts.toMap(), startOffsets);

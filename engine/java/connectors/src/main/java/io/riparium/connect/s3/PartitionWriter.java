@@ -129,10 +129,8 @@ final class PartitionWriter implements Closeable {
     /** The key has the first record's offset, so an object with another ID or first timestamp is another topic's. */
     private void checkReplaceable(String key, String timestamp) {
         Map<String, String> earlier = store.metadata(key);
-        // Earlier versions stored only the batch's timestamp.
-        String field = earlier.containsKey(Spool.OBJECT_TIMESTAMP) ? Spool.OBJECT_TIMESTAMP : FIRST_TIMESTAMP;
-        String expected = field.equals(FIRST_TIMESTAMP) && batch != null ? batch.firstTimestamp : timestamp;
-        if (!earlier.getOrDefault(field, expected).equals(expected) || hasOtherTopicId(earlier)) throw collision(key);
+        String storedTimestamp = earlier.getOrDefault(Spool.OBJECT_TIMESTAMP, timestamp);
+        if (!storedTimestamp.equals(timestamp) || hasOtherTopicId(earlier)) throw collision(key);
     }
 
     /** Checks the object again, because another task can have written it since this batch began. */

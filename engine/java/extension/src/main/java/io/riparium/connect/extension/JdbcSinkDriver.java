@@ -59,7 +59,7 @@ public final class JdbcSinkDriver implements Driver {
         boolean alters = Boolean.parseBoolean((String) properties.remove("auto.evolve"));
         int attempts = Integer.parseInt((String) properties.remove("connection.attempts"));
         long backoffMs = Long.parseLong((String) properties.remove("connection.backoff.ms"));
-        String types = (String) properties.remove("table.types"); // Earlier versions did not store it.
+        String types = (String) properties.remove("table.types");
         Driver driver = driverFor(url);
         for (int attempt = 1;; attempt++) {
             try {
@@ -101,7 +101,7 @@ public final class JdbcSinkDriver implements Driver {
                 throw new SQLException("The table's name starts with the database " + database
                         + ", which is not that of connection.url. Change the URL or table.name.format.");
             }
-            if (types != null && args[3] == null) {
+            if (args[3] == null) {
                 String[] allowed = Translation.split(types.toUpperCase(Locale.ROOT)).toArray(String[]::new);
                 try (ResultSet any = (ResultSet) call(metadata, method, args);
                         ResultSet writable = metadata.getTables((String) args[0], (String) args[1], (String) args[2], allowed)) {

@@ -35,15 +35,8 @@ final class JdbcSinkTranslation {
         }
     }
 
-    /** {@code stored} is the configuration that this one replaces, and is empty for a new connector. */
-    void substitute(Map<String, String> stored) {
-        if (CONFLUENT.equals(stored.get(Translation.ORIGINAL_PREFIX + "connector.class"))
-                && !stored.containsKey(TRANSFORM + "type")) {
-            renameKeys();
-            config.addNotice("An earlier version created this connector, so it keeps Debezium's table names and defaults. "
-                    + "To get those of Confluent's sink, delete the connector and create it again.");
-            return;
-        }
+    /** Gives the keys the meaning and the defaults that they have in Confluent's sink. */
+    void substitute() {
         table.check(config, "");
         String keyFields = String.join(",", Translation.split(value("pk.fields")));
         if (is("pk.mode", "kafka") && !keyFields.matches("|__connect_topic,__connect_partition,__connect_offset")) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record KeyTable(List<Row> rows) {
     /**
      * Marks a configuration that has the original's defaults. The replacement then also follows the original where no key
-     * selects the behaviour. Connectors that an earlier version stored lack it.
+     * selects the behaviour.
      */
     static final String COMPATIBLE = "riparium.compatible";
 

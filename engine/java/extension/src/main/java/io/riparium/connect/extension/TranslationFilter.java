@@ -95,7 +95,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
                 Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector")).orElse(body.get("name"));
         Map<String, String> stored = isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
         Translation translation = translator.translate(
-                Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored), () -> storedConfig(name));
+                Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
         if (operation != Operation.VALIDATE && !translation.errors().isEmpty()) {
             throw new BadRequestException(
                     "Connector configuration is invalid: " + String.join(" ", translation.errors().values()));

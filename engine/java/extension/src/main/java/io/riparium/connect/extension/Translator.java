@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,20 +31,15 @@ final class Translator {
     }
 
     Translation translate(Map<String, String> original) {
-        return translate(original, Map::of);
-    }
-
-    /** {@code stored} returns the configuration that this one replaces, which is empty for a new connector. */
-    Translation translate(Map<String, String> original, Supplier<Map<String, String>> stored) {
         Translation config = new Translation(original);
         String requestedClass = config.get("connector.class");
-        Optional<PluginInfo> connector = resolveWithKeys(config, "connector.class", "", stored);
+        Optional<PluginInfo> connector = resolveWithKeys(config, "connector.class", "");
         List<Rule> connectorRules = connector.map(this::rulesFor).orElse(List.of());
         connectorRules.forEach(rule -> apply(config, "", rule));
         connector.filter(plugin -> plugin.className().equals(JdbcSinkTranslation.DEBEZIUM))
-                .ifPresent(plugin -> translateJdbcSink(config, requestedClass, plugin.majorVersion(), stored));
-        resolveWithKeys(config, "key.converter", "key.converter.", stored);
-        resolveWithKeys(config, "value.converter", "value.converter.", stored);
+                .ifPresent(plugin -> translateJdbcSink(config, requestedClass, plugin.majorVersion()));
+        resolveWithKeys(config, "key.converter", "key.converter.");
+        resolveWithKeys(config, "value.converter", "value.converter.");
         for (String alias : Translation.split(config.get("transforms"))) {
             String prefix = "transforms." + alias + ".";
             resolveClass(config, prefix + "type")
@@ -81,8 +75,7 @@ final class Translator {
                 .map(Map.Entry::getValue).findFirst();
     }
 
-    private void translateJdbcSink(Translation config, String requestedClass, int majorVersion,
-            Supplier<Map<String, String>> stored) {
+    private void translateJdbcSink(Translation config, String requestedClass, int majorVersion) {
         JdbcSinkTranslation sink = new JdbcSinkTranslation(config,
                 rules.table(rules.classes().containsKey(requestedClass) ? requestedClass : JdbcSinkTranslation.DEBEZIUM));
         if (!rules.classes().containsKey(requestedClass)) {
@@ -91,7 +84,7 @@ final class Translator {
             config.reject("connector.class", "Install debezium-jdbc 3 to replace Confluent's sink.");
         } else {
             if (requestedClass.equals(JdbcSinkTranslation.REDSHIFT)) sink.renameRedshiftKeys();
-            sink.substitute(stored.get());
+            sink.substitute();
         }
     }
 
@@ -104,8 +97,7 @@ final class Translator {
     }
 
     /** Applies the key table if one of Riparium's own classes runs. A class that the user named keeps its own defaults. */
-    private Optional<PluginInfo> resolveWithKeys(Translation config, String key, String prefix,
-            Supplier<Map<String, String>> stored) {
+    private Optional<PluginInfo> resolveWithKeys(Translation config, String key, String prefix) {
         String requested = config.get(key);
         Optional<PluginInfo> plugin = resolveClass(config, key);
         plugin.map(PluginInfo::className).filter(name -> name.startsWith("io.riparium.")).ifPresent(name -> {
@@ -113,15 +105,7 @@ final class Translator {
             KeyTable table = rules.table(isReplaced ? requested : name);
             table.check(config, prefix);
             table.rename(config, prefix, target -> true);
-            if (!isReplaced) return;
-            Map<String, String> earlier = stored.get();
-            if (requested.equals(earlier.get(Translation.ORIGINAL_PREFIX + key))
-                    && !earlier.containsKey(prefix + KeyTable.COMPATIBLE)) {
-                config.addNotice("An earlier version created this connector, so it keeps the defaults of " + name
-                        + ". To get the original's, delete the connector and create it again.");
-            } else {
-                table.addDefaults(config, prefix);
-            }
+            if (isReplaced) table.addDefaults(config, prefix);
         });
         return plugin;
     }

@@ -1,7 +1,7 @@
 package io.riparium.sql.expression;
 
 import io.riparium.sql.function.Argument;
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.function.FunctionException;
 import io.riparium.sql.function.FunctionRegistry;
 import io.riparium.sql.function.ScalarFunction;
@@ -39,32 +39,32 @@ import java.util.stream.Collectors;
 /** Compiles expressions to closures. The methods work on any thread and throw SqlException. */
 public final class ExpressionCompiler {
     private final Scope scope;
-    private final Dialect dialect;
+    private final FunctionConfig functionConfig;
     private final LambdaFrame frame;
 
-    private ExpressionCompiler(Scope scope, Dialect dialect, LambdaFrame frame) {
+    private ExpressionCompiler(Scope scope, FunctionConfig functionConfig, LambdaFrame frame) {
         this.scope = scope;
-        this.dialect = dialect;
+        this.functionConfig = functionConfig;
         this.frame = frame;
     }
 
     public static Compiled compile(Expression expression, Scope scope) {
-        return compile(expression, scope, Dialect.LATEST);
+        return compile(expression, scope, FunctionConfig.DEFAULT);
     }
 
-    public static Compiled compile(Expression expression, Scope scope, Dialect dialect) {
-        Operand operand = new ExpressionCompiler(scope, dialect, LambdaFrame.NONE).operand(expression);
+    public static Compiled compile(Expression expression, Scope scope, FunctionConfig functionConfig) {
+        Operand operand = new ExpressionCompiler(scope, functionConfig, LambdaFrame.NONE).operand(expression);
         return new Compiled(operand.type(), operand.evaluator());
     }
 
     /** Compiles WHERE or HAVING. NULL counts as false. The predicate can throw, like an evaluator. */
-    public static Predicate<Object[]> condition(Expression expression, Scope scope, Dialect dialect) {
-        return new ExpressionCompiler(scope, dialect, LambdaFrame.NONE).operand(expression).condition();
+    public static Predicate<Object[]> condition(Expression expression, Scope scope, FunctionConfig functionConfig) {
+        return new ExpressionCompiler(scope, functionConfig, LambdaFrame.NONE).operand(expression).condition();
     }
 
     /** Compiles a value for a column. Besides widening, it rounds to DECIMAL, parses times and base64, and matches fields. */
     public static Compiled compileAs(Expression expression, Scope scope, SqlType type) {
-        Operand operand = new ExpressionCompiler(scope, Dialect.LATEST, LambdaFrame.NONE).operand(expression);
+        Operand operand = new ExpressionCompiler(scope, FunctionConfig.DEFAULT, LambdaFrame.NONE).operand(expression);
         if (!assignable(operand.type(), type)) {
             throw operand.mismatch("The value must be " + type + ", but is " + operand.type(), type);
         }
@@ -157,8 +157,7 @@ public final class ExpressionCompiler {
     }
 
     private Compiled cast(Cast cast, Operand operand) {
-        UnaryOperator<Object> convert = dialect.isVersion1()
-                ? Casts.converter(operand.type(), cast.type()) : Casts.explicitConverter(operand.type(), cast.type());
+        UnaryOperator<Object> convert = Casts.explicitConverter(operand.type(), cast.type());
         if (convert == null) {
             throw operand.mismatch("Cannot cast " + operand.type() + " to " + cast.type(), cast.type());
         }
@@ -182,7 +181,7 @@ public final class ExpressionCompiler {
             arguments.add(argument(argument, evaluator -> evaluators[index] = evaluator));
         }
         try {
-            ScalarFunction function = FunctionRegistry.scalar(call.name(), arguments, dialect);
+            ScalarFunction function = FunctionRegistry.scalar(call.name(), arguments, functionConfig);
             return new Compiled(function.type(),
                     ErrorRecovery.nullOnError(row -> function.apply(Operand.evaluateAll(evaluators, row))));
         } catch (FunctionException error) {
@@ -197,7 +196,7 @@ public final class ExpressionCompiler {
     private Argument argument(Expression expression, Consumer<Evaluator> destination) {
         if (expression instanceof Lambda lambda) {
             return new Argument.Lambda(lambda.parameters().size(), types -> {
-                Operand body = new ExpressionCompiler(scope, dialect, frame.with(lambda.parameters(), types))
+                Operand body = new ExpressionCompiler(scope, functionConfig, frame.with(lambda.parameters(), types))
                         .operand(lambda.body());
                 destination.accept(frame.closure(types.size(), body.evaluator()));
                 return body.type();

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 /** An overload that accepts the arguments of one call, and the conversions of their values. Immutable. */
 final class Binding {
     private final Overload overload;
-    private final Dialect dialect;
+    private final FunctionConfig functionConfig;
     private final List<Signature.Parameter> parameters;
     private final List<Argument> arguments;
     private final Map<String, SqlType> variables;
@@ -27,7 +27,7 @@ final class Binding {
     private final SqlType resultType;
 
     /** Returns null if the overload does not take these arguments. Throws FunctionException for a bad literal or lambda. */
-    static Binding match(Overload overload, List<Argument> arguments, Dialect dialect) {
+    static Binding match(Overload overload, List<Argument> arguments, FunctionConfig functionConfig) {
         Signature signature = new Signature(overload.info().signature());
         List<Signature.Parameter> parameters = signature.parametersFor(arguments.size());
         if (parameters == null) {
@@ -43,7 +43,7 @@ final class Binding {
                 return null;
             }
         }
-        return new Binding(overload, signature, arguments, variables, dialect);
+        return new Binding(overload, signature, arguments, variables, functionConfig);
     }
 
     /** A string literal also stands for a date or a time, if the signature or an earlier argument asks for one. */
@@ -53,9 +53,9 @@ final class Binding {
     }
 
     private Binding(Overload overload, Signature signature, List<Argument> arguments, Map<String, SqlType> variables,
-            Dialect dialect) {
+            FunctionConfig functionConfig) {
         this.overload = overload;
-        this.dialect = dialect;
+        this.functionConfig = functionConfig;
         this.parameters = signature.parametersFor(arguments.size());
         this.arguments = arguments;
         this.variables = variables;
@@ -73,8 +73,8 @@ final class Binding {
         return overload;
     }
 
-    Dialect dialect() {
-        return dialect;
+    FunctionConfig functionConfig() {
+        return functionConfig;
     }
 
     int count() {

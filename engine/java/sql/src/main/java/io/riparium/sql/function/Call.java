@@ -7,10 +7,6 @@ import java.util.Map;
 
 /** The converted arguments of one evaluation of a scalar or table function. A fallback replaces an omitted argument. */
 record Call(Binding binding, Object[] values) {
-    boolean isVersion1() {
-        return binding.dialect().isVersion1();
-    }
-
     boolean has(int index) {
         return index < values.length;
     }

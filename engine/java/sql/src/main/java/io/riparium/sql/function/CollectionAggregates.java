@@ -18,18 +18,19 @@ final class CollectionAggregates {
     private CollectionAggregates() {}
 
     static AggregateFunction list(Binding binding) {
-        return collect(binding, binding.dialect().collectListLimit(), UnaryOperator.identity()).withRetraction((state, row) -> {
-            List<Object> values = new ArrayList<>((List<?>) state);
-            int index = values.lastIndexOf(element(row, 0));
-            if (index >= 0) {
-                values.remove(index);
-            }
-            return values;
-        });
+        return collect(binding, binding.functionConfig().collectListLimit(), UnaryOperator.identity())
+                .withRetraction((state, row) -> {
+                    List<Object> values = new ArrayList<>((List<?>) state);
+                    int index = values.lastIndexOf(element(row, 0));
+                    if (index >= 0) {
+                        values.remove(index);
+                    }
+                    return values;
+                });
     }
 
     static AggregateFunction set(Binding binding) {
-        return collect(binding, binding.dialect().collectSetLimit(), ArrayFunctions::distinct);
+        return collect(binding, binding.functionConfig().collectSetLimit(), ArrayFunctions::distinct);
     }
 
     static AggregateFunction top(Binding binding, boolean distinct) {

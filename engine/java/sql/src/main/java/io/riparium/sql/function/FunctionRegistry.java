@@ -27,19 +27,19 @@ public final class FunctionRegistry {
 
     private FunctionRegistry() {}
 
-    public static ScalarFunction scalar(String name, List<Argument> arguments, Dialect dialect) {
-        Binding binding = bind(name, Kind.SCALAR, arguments, dialect);
+    public static ScalarFunction scalar(String name, List<Argument> arguments, FunctionConfig functionConfig) {
+        Binding binding = bind(name, Kind.SCALAR, arguments, functionConfig);
         return new ScalarFunction(binding.resultType(), values -> binding.overload().evaluate(binding, values));
     }
 
-    public static TableFunction table(String name, List<Argument> arguments, Dialect dialect) {
-        Binding binding = bind(name, Kind.TABLE, arguments, dialect);
+    public static TableFunction table(String name, List<Argument> arguments, FunctionConfig functionConfig) {
+        Binding binding = bind(name, Kind.TABLE, arguments, functionConfig);
         return new TableFunction(binding.resultType(), values -> binding.overload().evaluate(binding, values));
     }
 
     /** COUNT(*) has no arguments. */
-    public static AggregateFunction aggregate(String name, List<Argument> arguments, Dialect dialect) {
-        Binding binding = bind(name, Kind.AGGREGATE, arguments, dialect);
+    public static AggregateFunction aggregate(String name, List<Argument> arguments, FunctionConfig functionConfig) {
+        Binding binding = bind(name, Kind.AGGREGATE, arguments, functionConfig);
         return binding.overload().aggregate(binding);
     }
 
@@ -65,7 +65,7 @@ public final class FunctionRegistry {
         return require(name).stream().map(Overload::info).toList();
     }
 
-    private static Binding bind(String name, Kind kind, List<Argument> arguments, Dialect dialect) {
+    private static Binding bind(String name, Kind kind, List<Argument> arguments, FunctionConfig functionConfig) {
         List<Overload> overloads = require(name);
         Kind actual = overloads.get(0).info().kind();
         if (actual != kind) {
@@ -76,7 +76,7 @@ public final class FunctionRegistry {
             });
         }
         for (Overload overload : overloads) {
-            Binding binding = Binding.match(overload, arguments, dialect);
+            Binding binding = Binding.match(overload, arguments, functionConfig);
             if (binding != null) {
                 return binding;
             }

@@ -71,7 +71,7 @@ final class JsonFunctions {
     private static String toText(Call call) {
         // The names of fields can be most of the text. The estimate is generous for small numbers, hence the margin.
         Limits.checkSize(RowBudget.sizeOf(call.binding().type(0), call.get(0), 4L * Limits.MAX_RESULT_SIZE) / 4 + 1);
-        return toJson(call, call.get(0), call.binding().type(0)).toString();
+        return toJson(call.get(0), call.binding().type(0)).toString();
     }
 
     private static JsonNode parse(Object json) {
@@ -102,7 +102,7 @@ final class JsonFunctions {
     }
 
     private static boolean contains(Call call) {
-        JsonNode wanted = toJson(call, call.get(1), call.binding().type(1));
+        JsonNode wanted = toJson(call.get(1), call.binding().type(1));
         Predicate<JsonNode> matches = element -> element.isNumber() && wanted.isNumber()
                 ? element.decimalValue().compareTo(wanted.decimalValue()) == 0 : element.equals(wanted);
         return tryParse(call.get(0)) instanceof ArrayNode array && array.valueStream().anyMatch(matches);
@@ -133,27 +133,27 @@ final class JsonFunctions {
         return joined.toString();
     }
 
-    private static JsonNode toJson(Call call, Object value, SqlType type) {
+    private static JsonNode toJson(Object value, SqlType type) {
         if (value == null || value instanceof Number || value instanceof Boolean) {
             return Parser.MAPPER.valueToTree(value);
         }
         if (type instanceof Primitive) {
             // Unlike CAST, a TIME leaves out seconds that are 0.
-            boolean shortTime = type == Primitive.TIME && !call.isVersion1();
+            boolean shortTime = type == Primitive.TIME;
             return JsonNodeFactory.instance.textNode(shortTime ? value.toString() : toText(value, type));
         }
         if (type instanceof ArrayOf arrayType) {
             ArrayNode array = Parser.MAPPER.createArrayNode();
-            ((List<?>) value).forEach(element -> array.add(toJson(call, element, arrayType.element())));
+            ((List<?>) value).forEach(element -> array.add(toJson(element, arrayType.element())));
             return array;
         }
         ObjectNode object = Parser.MAPPER.createObjectNode();
         if (type instanceof MapOf map) {
             ((Map<?, ?>) value).forEach(
-                    (key, element) -> object.set(toText(key, map.key()), toJson(call, element, map.value())));
+                    (key, element) -> object.set(toText(key, map.key()), toJson(element, map.value())));
         } else {
             Iterator<?> values = ((List<?>) value).iterator();
-            ((Struct) type).fields().forEach(field -> object.set(field.name(), toJson(call, values.next(), field.type())));
+            ((Struct) type).fields().forEach(field -> object.set(field.name(), toJson(values.next(), field.type())));
         }
         return object;
     }

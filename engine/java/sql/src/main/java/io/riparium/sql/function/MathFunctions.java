@@ -28,7 +28,7 @@ final class MathFunctions {
         unary(functions, "EXP", "Returns e to the power of x.", StrictMath::exp);
         unary(functions, "LN", "Returns the natural logarithm.", StrictMath::log);
         functions.scalar("LOG(x DOUBLE) -> DOUBLE", "Returns the logarithm to base 10.",
-                call -> call.isVersion1() ? StrictMath.log(call.number(0)) : StrictMath.log10(call.number(0)));
+                call -> StrictMath.log10(call.number(0)));
         functions.scalar("LOG(base DOUBLE, x DOUBLE) -> DOUBLE", "Returns the logarithm to a base. It is -Infinity if x is 0.",
                 MathFunctions::log);
         functions.scalar("POWER(base DOUBLE, exponent DOUBLE) -> DOUBLE", "Raises a number to a power.",
@@ -92,7 +92,7 @@ final class MathFunctions {
         if (base <= 0 || base == 1) {
             return Double.NaN;
         }
-        return x == 0 && !call.isVersion1() ? Double.NEGATIVE_INFINITY : StrictMath.log(x) / StrictMath.log(base);
+        return x == 0 ? Double.NEGATIVE_INFINITY : StrictMath.log(x) / StrictMath.log(base);
     }
 
     /** Rounding 9.9 up needs another digit. */

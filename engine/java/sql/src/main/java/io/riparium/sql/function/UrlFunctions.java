@@ -42,7 +42,7 @@ final class UrlFunctions {
             String[] parts = pair.split("=", 2);
             if (decode(parts[0]).equals(call.string(1))) {
                 String value = parts.length == 2 ? decode(parts[1]) : "";
-                return value.isEmpty() && !call.isVersion1() ? null : value;
+                return value.isEmpty() ? null : value;
             }
         }
         return null;

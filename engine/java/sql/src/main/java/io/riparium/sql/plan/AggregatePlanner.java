@@ -26,7 +26,7 @@ final class AggregatePlanner {
         this.query = query;
         this.input = input;
         before = input.scope();
-        after = new RowScope(before.fields(), Map.of(), 0, before.dialect());
+        after = new RowScope(before.fields(), Map.of(), 0, before.functionConfig());
     }
 
     Relation plan(List<SelectList.Item> items) {
@@ -70,7 +70,7 @@ final class AggregatePlanner {
 
     private Step.AggregateCall addCall(Call call) {
         List<Formula> arguments = call.arguments().stream().map(before::compile).toList();
-        AggregateFunction function = FunctionCalls.bind(call, arguments, before.dialect(), FunctionRegistry::aggregate);
+        AggregateFunction function = FunctionCalls.bind(call, arguments, before.functionConfig(), FunctionRegistry::aggregate);
         if (input.table() && !function.canRetract()) {
             throw new SqlException(call.position(), call.name() + " cannot aggregate a table, because it cannot retract a row "
                     + "that changes. Use COUNT, SUM, AVG, COLLECT_LIST, HISTOGRAM, STDDEV_SAMPLE or CORRELATION.");

@@ -42,7 +42,7 @@ final class FormatResolver {
         if (wrap == null && columnCount == 1 && byDefault != null && format.supportsWrapping(Boolean.parseBoolean(byDefault))) {
             wrap = Boolean.valueOf(byDefault);
         }
-        if (with.has("VALUE_SCHEMA_FULL_NAME") && with.has("VALUE_AVRO_SCHEMA_FULL_NAME") && !context.dialect().isVersion1()) {
+        if (with.has("VALUE_SCHEMA_FULL_NAME") && with.has("VALUE_AVRO_SCHEMA_FULL_NAME")) {
             throw with.error("VALUE_AVRO_SCHEMA_FULL_NAME", "VALUE_SCHEMA_FULL_NAME already names the schema. Remove one.");
         }
         String name = with.text(with.has("VALUE_SCHEMA_FULL_NAME") ? "VALUE_SCHEMA_FULL_NAME" : "VALUE_AVRO_SCHEMA_FULL_NAME");

@@ -1,7 +1,7 @@
 package io.riparium.sql.plan;
 
 import io.riparium.sql.function.Argument;
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.function.FunctionException;
 import io.riparium.sql.syntax.Expression.Call;
 import io.riparium.sql.syntax.Expression.Literal;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class FunctionCalls {
     /** A method of FunctionRegistry. */
     interface Binder<T> {
-        T bind(String name, List<Argument> arguments, Dialect dialect);
+        T bind(String name, List<Argument> arguments, FunctionConfig functionConfig);
     }
 
     private FunctionCalls() {}
@@ -27,14 +27,14 @@ final class FunctionCalls {
                 .map(Call.class::cast).distinct().toList();
     }
 
-    static <T> T bind(Call call, List<Formula> arguments, Dialect dialect, Binder<T> registry) {
+    static <T> T bind(Call call, List<Formula> arguments, FunctionConfig functionConfig, Binder<T> registry) {
         List<Argument> described = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
             Object constant = call.arguments().get(i) instanceof Literal literal ? literal.value() : null;
             described.add(new Argument.Value(arguments.get(i).type(), constant));
         }
         try {
-            return registry.bind(call.name(), described, dialect);
+            return registry.bind(call.name(), described, functionConfig);
         } catch (FunctionException e) {
             throw new SqlException(call.position(), e.getMessage());
         }

@@ -86,7 +86,7 @@ final class JoinPlanner {
             Step step = new Step.Join(number, kind, join.type(), left.input(false, left.ownPartitioning()),
                     right.input(false, right.ownPartitioning()), null);
             RelationKey key = new RelationKey(left.key().parts(), null, left.ownPartitioning());
-            return new Relation(step, new RowScope(both.fields(), Map.of(), both.width() + 1, both.dialect()), key, true);
+            return new Relation(step, new RowScope(both.fields(), Map.of(), both.width() + 1, both.functionConfig()), key, true);
         }
         checkPartitionCounts();
         // The right side stays in place if it can, because a table that is repartitioned lags behind the stream.
@@ -115,7 +115,7 @@ final class JoinPlanner {
             equal.addAll(selectable);
         }
         RelationKey key = new RelationKey(List.of(new RelationKey.Part(selectable, equal)), left.key().window(), partitionedLike);
-        return new Relation(step, new RowScope(fields, Map.of(), both.width() + 1, both.dialect()), key,
+        return new Relation(step, new RowScope(fields, Map.of(), both.width() + 1, both.functionConfig()), key,
                 left.relation().table());
     }
 

@@ -132,7 +132,7 @@ final class PersistentQueryPlanner {
         Encoding encoding = new Encoding(formats.key(key), formats.value(leftmost.encoding().value(), schema.value().size()),
                 select.input().key().window());
         formats.validate(schema, encoding);
-        TopicResolver.checkRetention(context, with, create.kind().table(), encoding.window());
+        TopicResolver.checkRetention(with, create.kind().table(), encoding.window());
         Topic topic = sinkTopic(create, with, leftmost);
         formats.requireFit(topic.name(), true, encoding.key(), schema.key());
         formats.requireFit(topic.name(), false, encoding.value(), schema.value());

@@ -3,27 +3,26 @@ package io.riparium.sql.plan;
 import io.riparium.sql.catalog.Catalog;
 import io.riparium.sql.catalog.Source;
 import io.riparium.sql.catalog.Topic;
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.syntax.Position;
 import io.riparium.sql.syntax.SqlException;
 import java.util.Map;
 import java.util.Objects;
 
 /** The inputs of planning one statement. The position is that of the whole statement. */
-record PlanContext(Catalog catalog, Map<String, ?> properties, Position position, ClusterFacts facts, int version) {
+record PlanContext(Catalog catalog, Map<String, ?> properties, Position position, ClusterFacts facts) {
     String property(String name, String defaultValue) {
         String value = Objects.toString(properties.get(name), "");
         return value.isEmpty() ? defaultValue : value;
     }
 
-    Dialect dialect() {
-        return new Dialect(version, limit(Dialect.COLLECT_LIST_LIMIT, Dialect.LATEST.collectListLimit()),
-                limit(Dialect.COLLECT_SET_LIMIT, Dialect.LATEST.collectSetLimit()));
+    FunctionConfig functionConfig() {
+        return new FunctionConfig(limit(FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.DEFAULT.collectListLimit()),
+                limit(FunctionConfig.COLLECT_SET_LIMIT, FunctionConfig.DEFAULT.collectSetLimit()));
     }
 
-    /** Version 1 stored these properties without reading them. */
     private int limit(String name, int defaultValue) {
-        return version == 1 ? defaultValue : Integer.parseInt(property(name, String.valueOf(defaultValue)).strip());
+        return Integer.parseInt(property(name, String.valueOf(defaultValue)).strip());
     }
 
     /** Returns the source's topic as it is now. It may have gained partitions since the source was declared. */

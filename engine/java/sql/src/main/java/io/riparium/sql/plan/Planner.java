@@ -1,7 +1,6 @@
 package io.riparium.sql.plan;
 
 import io.riparium.sql.catalog.Catalog;
-import io.riparium.sql.function.Dialect;
 import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.ParsedStatement;
 import io.riparium.sql.syntax.Query;
@@ -22,23 +21,16 @@ import java.util.Map;
 /** Plans one statement. Every method throws SqlException to reject it. Equal inputs give equal plans. */
 public final class Planner {
     /** Must increase when a stored statement would get other results, columns, stores, internal topics or state layouts. */
-    public static final int VERSION = Dialect.LATEST.version();
+    public static final int VERSION = 3;
 
     private final Catalog catalog;
     private final Map<String, ?> properties;
     private final ParsedStatement parsed;
-    private final int version;
 
     public Planner(Catalog catalog, Map<String, ?> properties, ParsedStatement parsed) {
-        this(catalog, properties, parsed, VERSION);
-    }
-
-    /** Plans a stored statement as the version did that accepted it. */
-    public Planner(Catalog catalog, Map<String, ?> properties, ParsedStatement parsed, int version) {
         this.catalog = catalog;
         this.properties = properties;
         this.parsed = parsed;
-        this.version = version;
     }
 
     /** Plans CREATE, INSERT ... SELECT, ALTER or DROP. The ID of a new query ends with the number, which must be unique. */
@@ -77,7 +69,7 @@ public final class Planner {
     }
 
     private PlanContext context(ClusterFacts facts) {
-        return new PlanContext(catalog, properties, parsed.position(), facts, version);
+        return new PlanContext(catalog, properties, parsed.position(), facts);
     }
 
     private CatalogChange createType(CreateType create) {

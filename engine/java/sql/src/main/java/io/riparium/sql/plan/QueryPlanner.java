@@ -100,7 +100,7 @@ final class QueryPlanner {
             throw new SqlException(relation.position(), "A source with the value format KAFKA cannot be joined. Copy "
                     + source.name() + " with CREATE ... WITH (VALUE_FORMAT = 'JSON') AS SELECT, and join the copy.");
         }
-        RowScope scope = RowScope.of(source, relation.alias(), context.dialect());
+        RowScope scope = RowScope.of(source, relation.alias(), context.functionConfig());
         List<Expression> key = scope.fields().stream().filter(field -> field.role() == Field.Role.KEY)
                 .<Expression>map(field -> field.reference(relation.position())).toList();
         Step scan = new Step.Scan(source, joined ? unusedColumns(scope, relation.alias()) : List.of());
@@ -171,7 +171,7 @@ final class QueryPlanner {
                         + "key. Declare a stream over the table's topic.");
             }
             List<Formula> arguments = call.arguments().stream().map(input.scope()::compile).toList();
-            TableFunction function = FunctionCalls.bind(call, arguments, scope.dialect(), FunctionRegistry::table);
+            TableFunction function = FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table);
             lists.add(new Formula(scope.text(call), new SqlType.ArrayOf(function.type()),
                     row -> function.apply(arguments.stream().map(argument -> argument.evaluator().evaluate(row)).toArray())));
             scope = scope.append(call, function.type());

@@ -5,7 +5,7 @@ import io.riparium.sql.catalog.Source;
 import io.riparium.sql.expression.Compiled;
 import io.riparium.sql.expression.ExpressionCompiler;
 import io.riparium.sql.expression.Scope;
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.function.FunctionRegistry;
 import io.riparium.sql.syntax.Expression.Call;
 import io.riparium.sql.syntax.Expression.ColumnRef;
@@ -31,8 +31,9 @@ import java.util.Objects;
  *
  * @param computed the qualified expressions whose values earlier steps have put into the row
  */
-record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int width, Dialect dialect) implements Scope {
-    static RowScope of(Source source, String alias, Dialect dialect) {
+record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int width,
+        FunctionConfig functionConfig) implements Scope {
+    static RowScope of(Source source, String alias, FunctionConfig functionConfig) {
         List<Field> fields = new ArrayList<>();
         for (Column column : source.rowColumns()) {
             Field.Role role = Field.Role.VALUE;
@@ -44,21 +45,21 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
             fields.add(new Field(alias, column, role, fields.size()));
         }
         fields.sort(Comparator.comparing(Field::role));
-        return new RowScope(fields, Map.of(), fields.size(), dialect);
+        return new RowScope(fields, Map.of(), fields.size(), functionConfig);
     }
 
     /** Returns the layout of this row followed by the other. */
     RowScope concat(RowScope right) {
         List<Field> all = new ArrayList<>(fields);
         right.fields.forEach(field -> all.add(new Field(field.qualifier(), field.column(), field.role(), width + field.index())));
-        return new RowScope(all, Map.of(), width + right.width, dialect);
+        return new RowScope(all, Map.of(), width + right.width, functionConfig);
     }
 
     /** Returns the layout with the value of an expression appended. */
     RowScope append(Expression expression, SqlType type) {
         Map<Expression, Compiled> all = new HashMap<>(computed);
         all.put(expression, Compiled.column(type, width));
-        return new RowScope(fields, all, width + 1, dialect);
+        return new RowScope(fields, all, width + 1, functionConfig);
     }
 
     List<String> qualifiers() {
@@ -91,12 +92,13 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
     }
 
     Formula compile(Expression qualified) {
-        Compiled compiled = ExpressionCompiler.compile(qualified, this, dialect);
+        Compiled compiled = ExpressionCompiler.compile(qualified, this, functionConfig);
         return new Formula(text(qualified), compiled.type(), compiled.evaluator());
     }
 
     Formula compileCondition(Expression qualified) {
-        return new Formula(text(qualified), Primitive.BOOLEAN, ExpressionCompiler.condition(qualified, this, dialect)::test);
+        return new Formula(text(qualified), Primitive.BOOLEAN,
+                ExpressionCompiler.condition(qualified, this, functionConfig)::test);
     }
 
     Formula compileKey(Expression qualified) {

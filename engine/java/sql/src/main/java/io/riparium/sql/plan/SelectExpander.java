@@ -86,7 +86,7 @@ final class SelectExpander {
 
     private void addFields(AllFields item) {
         Expression expression = qualify(item.struct());
-        SqlType type = ExpressionCompiler.compile(expression, this::resolveType, scope.dialect()).type();
+        SqlType type = ExpressionCompiler.compile(expression, this::resolveType, scope.functionConfig()).type();
         if (!(type instanceof SqlType.Struct struct)) {
             throw new SqlException(item.position(), "->* needs a STRUCT, but this is " + type + ".",
                     item.position().replacedBy(item.struct().position().text()));
@@ -108,8 +108,8 @@ final class SelectExpander {
         }
         List<Formula> arguments = call.arguments().stream().map(scope::compile).toList();
         return Compiled.column(aggregate
-                ? FunctionCalls.bind(call, arguments, scope.dialect(), FunctionRegistry::aggregate).type()
-                : FunctionCalls.bind(call, arguments, scope.dialect(), FunctionRegistry::table).type(), 0);
+                ? FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::aggregate).type()
+                : FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table).type(), 0);
     }
 
     private String defaultName(Expression expression, boolean underStar) {

@@ -90,7 +90,7 @@ final class SourcePlanner {
         }
         FormatResolver formats = new FormatResolver(context, with);
         Encoding encoding = new Encoding(formats.key(null), formats.value(null, value.size()), formats.window());
-        TopicResolver.checkRetention(context, with, table, encoding.window());
+        TopicResolver.checkRetention(with, table, encoding.window());
         Topic topic = TopicResolver.resolve(context, with, with.text("KAFKA_TOPIC"), null, 0);
         formats.requireUndeclared(true, key);
         formats.requireUndeclared(false, value);

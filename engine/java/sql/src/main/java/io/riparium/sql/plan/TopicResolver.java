@@ -12,8 +12,8 @@ final class TopicResolver {
     private TopicResolver() {}
 
     /** Refuses RETENTION_MS for a table whose topic is only compacted, where it would have no effect. */
-    static void checkRetention(PlanContext context, WithClause with, boolean table, KeyWindow window) {
-        if (with.has("RETENTION_MS") && table && window == null && !context.dialect().isVersion1()) {
+    static void checkRetention(WithClause with, boolean table, KeyWindow window) {
+        if (with.has("RETENTION_MS") && table && window == null) {
             throw with.error("RETENTION_MS", "RETENTION_MS applies only to streams and windowed tables. Remove it.");
         }
     }
@@ -31,7 +31,7 @@ final class TopicResolver {
         Long replicas = with.number("REPLICAS", 1, Short.MAX_VALUE);
         Long retention = with.number("RETENTION_MS", -1, Long.MAX_VALUE);
         Long declared = retention;
-        if (retention != null && retention >= 0 && !context.dialect().isVersion1()) {
+        if (retention != null && retention >= 0) {
             retention = Math.max(retention, minRetentionMs);
         }
         Topic existing = context.facts().topic(name);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.riparium.sql.catalog.Schema;
 import io.riparium.sql.catalog.Source;
 import io.riparium.sql.function.FunctionInfo;
-import io.riparium.sql.plan.Planner;
 import io.riparium.sql.runtime.command.CommandLog;
 import io.riparium.sql.runtime.command.QueryDefinition;
 import io.riparium.sql.runtime.common.Json;
@@ -54,9 +53,6 @@ final class Entities {
                 .put("error", query.failure().map(RunningQuery.Failure::message).orElse(""));
         json.putObject("statusCount").put(state, 1);
         Source sink = definition.plan().sink();
-        if (sink != null && definition.planVersion() < Planner.VERSION) {
-            json.put("ripariumOldPlanVersion", definition.planVersion());
-        }
         json.set("sinks", Json.tree(sink == null ? List.of() : List.of(sink.name())));
         json.set("sinkKafkaTopics", Json.tree(sink == null ? List.of() : List.of(sink.topic().name())));
         return json.set("sourceTopics", Json.tree(definition.sourceTopics()));

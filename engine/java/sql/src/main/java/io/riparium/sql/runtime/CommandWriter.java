@@ -59,8 +59,7 @@ final class CommandWriter {
             throw ServerException.badStatement(problem);
         });
         RecordedFacts facts = RecordedFacts.recording(context.facts());
-        ServiceState.Transition transition = before.state().apply(parsed, properties, facts, before.position(), plan -> Map.of(),
-                Planner.VERSION);
+        ServiceState.Transition transition = before.state().apply(parsed, properties, facts, before.position(), plan -> Map.of());
         String commandId = commandId(parsed.statement());
         if (transition.state() == before.state()) {
             return new CommandLog.Outcome(before.position() - 1, commandId, CommandLog.Status.SUCCESS,

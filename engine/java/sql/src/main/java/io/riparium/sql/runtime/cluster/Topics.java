@@ -16,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -88,13 +87,6 @@ public final class Topics {
             throw ServerException.badStatement("The topic '" + name + "' was deleted and created again. A persistent query "
                     + "restarts and reads it from its beginning. Run any other query again.");
         }
-    }
-
-    public void setConfig(String name, Map<String, String> config) {
-        List<AlterConfigOp> changes = config.entrySet().stream()
-                .map(entry -> new AlterConfigOp(new ConfigEntry(entry.getKey(), entry.getValue()), AlterConfigOp.OpType.SET))
-                .toList();
-        Threads.await(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), changes)).all());
     }
 
     public void deleteRecordsBefore(TopicPartition partition, long offset) {

@@ -2,6 +2,7 @@ package io.riparium.sql.runtime.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +23,11 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         Map<String, String> facts, Map<TopicPartition, OffsetAndMetadata> startOffsets) {
     private static final String VERSION = "ripariumPlanVersion";
 
-    static boolean isOurs(JsonNode json) {
-        return json.has(VERSION);
+    static CommandLog.Owner writerOf(JsonNode json) {
+        if (!json.has(VERSION)) {
+            return CommandLog.Owner.KSQLDB;
+        }
+        return json.get(VERSION).asInt() < Planner.VERSION ? CommandLog.Owner.EARLIER_BUILD : CommandLog.Owner.RIPARIUM;
     }
 
     /** Throws ServerException if the JSON is not a command. */

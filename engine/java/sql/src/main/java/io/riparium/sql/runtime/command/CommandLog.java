@@ -30,7 +30,7 @@ public final class CommandLog {
     public enum Status { SUCCESS, ERROR, CONFLICT }
 
     /** Which product wrote the first command. */
-    public enum Owner { UNKNOWN, RIPARIUM, KSQLDB }
+    public enum Owner { UNKNOWN, RIPARIUM, EARLIER_BUILD, KSQLDB }
 
     /** What became of a record. The query ID is null unless it started a query. */
     public record Outcome(long offset, String commandId, Status status, String message, String queryId) {}
@@ -82,7 +82,7 @@ public final class CommandLog {
     private Command decode(byte[] value) {
         JsonNode json = Json.parseObject(value == null ? new byte[0] : value);
         if (owner == Owner.UNKNOWN && json.has("statement")) {
-            owner = Command.isOurs(json) ? Owner.RIPARIUM : Owner.KSQLDB;
+            owner = Command.writerOf(json);
         }
         return Command.decode(json);
     }
@@ -96,12 +96,13 @@ public final class CommandLog {
         }
         // This precedes planning, so that servers of different versions agree on conflicts.
         lastAcceptedOffset = offset;
-        if (command.planVersion() < 1 || command.planVersion() > Planner.VERSION) {
-            throw ServerException.badRequest("The plan version " + command.planVersion() + " is unknown. Upgrade this server.");
+        if (command.planVersion() != Planner.VERSION) {
+            throw ServerException.badRequest("The command has plan version " + command.planVersion()
+                    + ", but this server reads only version " + Planner.VERSION + ". Run the same Riparium on all servers.");
         }
         ServiceState.Transition transition = state.apply(Parser.parse(command.statement(), state.catalog().types()),
                 PropertyPolicy.validate(command.properties()), RecordedFacts.replaying(command.facts()),
-                command.validatedAt(), plan -> command.startOffsets(), command.planVersion());
+                command.validatedAt(), plan -> command.startOffsets());
         state.queries().keySet().stream().filter(id -> !transition.state().queries().containsKey(id)).forEach(terminated::add);
         state = transition.state();
         String queryId = transition.started() == null ? null : transition.started().id();

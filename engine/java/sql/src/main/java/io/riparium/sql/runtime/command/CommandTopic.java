@@ -107,6 +107,10 @@ public final class CommandTopic {
             return Optional.of("Riparium did not create the topic " + partition.topic() + ", so a ksqlDB server may be using it. "
                     + "Choose another ksql.service.id, or connect to that server.");
         }
+        if (owner == CommandLog.Owner.EARLIER_BUILD) {
+            return Optional.of("The topic " + partition.topic() + " was written by an earlier build of Riparium, so its "
+                    + "statements do not run. The topic was not changed. Choose another ksql.service.id.");
+        }
         return Optional.ofNullable(readError);
     }
 

@@ -8,7 +8,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /** All that is needed to run a query. A partition without a start offset is read from its beginning. Immutable. */
 public record QueryDefinition(String id, String statement, QueryPlan plan, Map<String, String> properties,
-        Map<TopicPartition, OffsetAndMetadata> startOffsets, int planVersion) {
+        Map<TopicPartition, OffsetAndMetadata> startOffsets) {
     public List<String> sourceTopics() {
         return plan.sources().stream().map(source -> source.topic().name()).distinct().toList();
     }

@@ -33,11 +33,11 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
 
     /** Throws SqlException if the statement is rejected. A statement without an effect keeps this instance. */
     public Transition apply(ParsedStatement parsed, Map<String, String> properties, ClusterFacts facts, long queryNumber,
-            Function<QueryPlan, Map<TopicPartition, OffsetAndMetadata>> startOffsets, int planVersion) {
+            Function<QueryPlan, Map<TopicPartition, OffsetAndMetadata>> startOffsets) {
         if (parsed.statement() instanceof Statement.ControlQuery control) {
             return control(control);
         }
-        CatalogChange change = new Planner(catalog, properties, parsed, planVersion).change(facts, queryNumber);
+        CatalogChange change = new Planner(catalog, properties, parsed).change(facts, queryNumber);
         if (change.catalog() == catalog) {
             return new Transition(this, change.message(), change, null);
         }
@@ -50,7 +50,7 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
             }
             // A replaced query continues where it was.
             started = new QueryDefinition(id, parsed.text(), change.query(), properties,
-                    queries.containsKey(id) ? queries.get(id).startOffsets() : startOffsets.apply(change.query()), planVersion);
+                    queries.containsKey(id) ? queries.get(id).startOffsets() : startOffsets.apply(change.query()));
             next.put(id, started);
         }
         return new Transition(retaining(change.catalog(), next, paused), change.message(), change, started);

@@ -1,6 +1,6 @@
 package io.riparium.sql.runtime.config;
 
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.Spelling;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public final class PropertyPolicy {
     /** The properties that a statement reads, besides those of Kafka. */
     private static final Set<String> STATEMENT_PROPERTIES = Set.of("ksql.output.topic.name.prefix", ServerConfig.TABLE_SCANS,
             "ksql.persistence.default.format.key", "ksql.persistence.default.format.value",
-            WRAP_SINGLE_VALUES, Dialect.COLLECT_LIST_LIMIT, Dialect.COLLECT_SET_LIMIT);
+            WRAP_SINGLE_VALUES, FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.COLLECT_SET_LIMIT);
     /** The switches of ksqlDB that would change a result, each with the only value that the server implements. */
     private static final Map<String, Boolean> FIXED = Map.ofEntries(
             Map.entry("ksql.fail.on.deserialization.error", false), Map.entry("ksql.fail.on.production.error", false),
@@ -89,10 +89,7 @@ public final class PropertyPolicy {
         return valid;
     }
 
-    /**
-     * Throws ConfigException for a setting of ksqlDB that the server cannot honour. Stored commands are not checked, because
-     * an earlier version may have accepted the setting.
-     */
+    /** Throws ConfigException for a setting of ksqlDB that the server cannot honour. */
     static void requireSupported(String name, String value) {
         if (UNSUPPORTED.containsKey(name)) {
             throw new ConfigException(name + " is not supported. " + UNSUPPORTED.get(name));
@@ -103,8 +100,8 @@ public final class PropertyPolicy {
         if (name.equals(ServerConfig.TABLE_SCANS) || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
             ConfigDef.CaseInsensitiveValidString.in("true", "false").ensureValid(name, value);
         }
-        if (name.equals(Dialect.COLLECT_LIST_LIMIT) || name.equals(Dialect.COLLECT_SET_LIMIT)) {
-            ConfigDef.Range.between(1, Dialect.MAX_COLLECT_LIMIT)
+        if (name.equals(FunctionConfig.COLLECT_LIST_LIMIT) || name.equals(FunctionConfig.COLLECT_SET_LIMIT)) {
+            ConfigDef.Range.between(1, FunctionConfig.MAX_COLLECT_LIMIT)
                     .ensureValid(name, ConfigDef.parseType(name, value, ConfigDef.Type.INT));
         }
     }

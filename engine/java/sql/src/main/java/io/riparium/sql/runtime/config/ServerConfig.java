@@ -2,7 +2,7 @@ package io.riparium.sql.runtime.config;
 
 import static java.util.Map.entry;
 
-import io.riparium.sql.function.Dialect;
+import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.runtime.common.ServerException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -140,7 +140,7 @@ public final class ServerConfig {
         Map<String, String> merged = with(overrides);
         merged.keySet().removeIf(name -> !overrides.containsKey(name) && !name.equals(PropertyPolicy.OFFSET_RESET)
                 && !name.startsWith("ksql.persistence.") && !name.startsWith("ksql.output.")
-                && !name.equals(Dialect.COLLECT_LIST_LIMIT) && !name.equals(Dialect.COLLECT_SET_LIMIT));
+                && !name.equals(FunctionConfig.COLLECT_LIST_LIMIT) && !name.equals(FunctionConfig.COLLECT_SET_LIMIT));
         return merged;
     }
 

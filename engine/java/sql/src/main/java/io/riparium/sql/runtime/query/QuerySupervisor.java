@@ -108,7 +108,6 @@ final class QuerySupervisor implements RunningQuery {
             sources.forEach((name, source) -> ids.put(name, source.id()));
             offsets.restore(query.startOffsets(), ids);
             WindowChangelogs changelogs = new WindowChangelogs(context.cluster(), application.id(), query.plan());
-            changelogs.disableRetention();
             KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()), ids,
                     config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
                             context.sinkConfig(query.plan())),

@@ -1,7 +1,6 @@
 package io.riparium.sql.runtime.query;
 
 import io.riparium.sql.catalog.Source;
-import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.PullPlan;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.runtime.cluster.TopicScanner;
@@ -57,7 +56,7 @@ public final class TransientQueries {
         QueryOutput output = output(request, id, plan.columns(), plan.limit());
         run(consumers, output, () -> {
             QueryDefinition definition = new QueryDefinition(id, request.parsed().text(), plan, request.properties(),
-                    context.startOffsets(plan, request.properties()), Planner.VERSION);
+                    context.startOffsets(plan, request.properties()));
             PushQuery query =
                     new PushQuery(definition, new StreamsApplication(context, context.config().prefix() + id, definition));
             pushQueries.put(output, query);

@@ -21,15 +21,6 @@ record WindowChangelogs(KafkaCluster cluster, String applicationId, QueryPlan pl
     private static final long MARGIN_MS = Duration.ofDays(1).toMillis();
     private static final int TAIL_RECORDS = 100;
 
-    /** Updates the changelogs that an earlier version has created. */
-    void disableRetention() {
-        forEachTopic((topic, store) -> {
-            if (!cluster.topics().config(topic).entrySet().containsAll(WindowStore.CHANGELOG_CONFIG.entrySet())) {
-                cluster.topics().setConfig(topic, WindowStore.CHANGELOG_CONFIG);
-            }
-        });
-    }
-
     /** Deletes the first records of each partition, as far as a store that is restored from it would discard them. */
     void trim(BooleanSupplier cancelled) {
         forEachTopic((topic, store) -> cluster.topics().partitions(topic).stream().takeWhile(next -> !cancelled.getAsBoolean())
