@@ -4,6 +4,7 @@
 #include "platform/posix_disk.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/topology/data_format.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -51,14 +52,18 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
     const auto bytes = platform::read_file(disk, file, 1U << 30U);
     if (!bytes) return bytes.error();
     auto document = base::parse_object(base::as_text(*bytes));
+    if (document) {
+        const auto supported = local::check_format_version(file, *document, local::account_store_version);
+        if (!supported) return supported.error();
+    }
+
     auto store = document ? read_store(std::move(*document))
                           : base::Error(base::ErrorCategory::invalid_argument, "It is not a JSON object.");
     if (!store)
-        return base::Error(
-            base::ErrorCategory::invalid_argument,
-            fmt::format("{} is damaged, or was written by a newer Riparium: {} Nothing was changed. Repair "
-                        "the file, or open its clusters directly from the folder beside it.",
-                        file.string(), store.error().detail));
+        return base::Error(base::ErrorCategory::invalid_argument,
+                           fmt::format("{} is damaged: {} Nothing was changed. Repair "
+                                       "the file, or open its clusters directly from the folder beside it.",
+                                       file.string(), store.error().detail));
     confine_clusters(store->msk, account);
     return store;
 }

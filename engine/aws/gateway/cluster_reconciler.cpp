@@ -32,21 +32,6 @@
 namespace gateway {
 namespace {
 
-/// Earlier versions stored the storage mode TIERED without enabling it in the cluster's document.
-base::Result<api::ClusterLayout> load_cluster_document(const Cluster& cluster) {
-    auto layout = local::load_document(cluster.document);
-    const auto& provisioned = cluster.info.provisioned;
-    if (!layout || layout->tiered_storage || cluster.adopted || !provisioned ||
-        provisioned->storage_mode != msk::StorageMode::tiered)
-        return layout;
-    layout->tiered_storage.emplace();
-    if (const auto saved = local::save_document(cluster.document, *layout); !saved) {
-        base::log::warn("gateway", "tiered storage stays off: {}", saved.error().detail);
-        layout->tiered_storage.reset();
-    }
-    return layout;
-}
-
 /// A cancelled call keeps the folder, so that the deletion resumes at the account's next start.
 void delete_cluster_data(const std::filesystem::path& folder, const std::stop_token& stop) {
     const auto deleted = local::delete_remote_segments_of(folder, stop);
@@ -176,8 +161,7 @@ void ClusterReconciler::drain() {
     gateway_.schedule_reconcile();
 }
 
-/// Links the data folder to the account's CA and identities, and removes the copies of their secrets that an
-/// older version stored there.
+/// Links the data folder to the account's CA and identities.
 base::Result<> ClusterReconciler::join_account() {
     const std::filesystem::path folder = entry().folder, authority = gateway_.options().folder / "security";
     const auto certificate = platform::read_private_file(authority / "ca.pem"),
@@ -221,7 +205,7 @@ void ClusterReconciler::begin() {
         if (const auto joined = join_account(); !joined)
             base::log::warn("gateway", "{}", joined.error().detail);
     const base::Result<> laid = creates ? create_files() : base::Result<>();
-    const auto layout = laid ? load_cluster_document(entry()) : laid.error();
+    const auto layout = laid ? local::load_document(entry().document) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
     const bool should_run = layout && !entry().adopted && state != msk::ClusterState::deleting &&
                             state != msk::ClusterState::failed;

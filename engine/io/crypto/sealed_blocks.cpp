@@ -19,7 +19,7 @@ namespace {
 using BlockCipher = Owned<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free>;
 
 constexpr std::array<Byte, 7> magic{'R', 'I', 'P', 'E', 'N', 'C', 0};
-constexpr Byte unnamed_version = 1, named_version = 2;
+constexpr Byte sealed_file_version = 2;
 constexpr std::size_t version_at = 7, id_at = 8, salt_at = 16, salt_size = 16, name_at = 32, name_size = 16;
 constexpr std::size_t page_nonce = 12, page_tag = 16;
 
@@ -67,13 +67,9 @@ std::optional<std::uint32_t> SealedBlocks::key_id(Bytes first) {
 }
 
 bool SealedBlocks::has_name(Bytes first, std::string_view name) {
-    return key_id(first) && first[version_at] == named_version &&
+    return key_id(first) && first[version_at] == sealed_file_version &&
            std::ranges::equal(first.subspan(name_at, name_size),
                               Bytes(hash_of_file_name(name).data(), name_size));
-}
-
-bool SealedBlocks::is_unnamed(Bytes first) {
-    return key_id(first) && first[version_at] == unnamed_version;
 }
 
 bool SealedBlocks::is_unwritten(Bytes first) {
@@ -84,7 +80,7 @@ bool SealedBlocks::is_unwritten(Bytes first) {
 
 SealedBlocks::SealedBlocks(const SecretKey& key, std::uint32_t id, std::string_view name) {
     std::ranges::copy(magic, head_.begin());
-    head_[version_at] = named_version;
+    head_[version_at] = sealed_file_version;
     std::copy_n(hash_of_file_name(name).begin(), name_size, head_.begin() + name_at);
     base::store_be<std::uint32_t>(head_.data() + id_at, id);
     if (RAND_bytes(head_.data() + salt_at, salt_size) != 1) std::abort();

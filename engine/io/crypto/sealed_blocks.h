@@ -8,7 +8,6 @@
 //   every page    nonce 12, tag 16, length 4, encrypted bytes
 //
 // The file's key is derived from the whole file header, so modifying the header makes every page unreadable.
-// Version 1 had 32 bytes of salt and no name.
 
 #include "io/crypto/keyring.h"
 
@@ -35,10 +34,8 @@ public:
 
     /// Returns the data key id from the file's first bytes, or nothing if the file is not encrypted.
     static std::optional<std::uint32_t> key_id(base::Bytes first);
-    /// Whether the file was written under this name. False for version 1.
+    /// Whether the file was written under this name.
     static bool has_name(base::Bytes first, std::string_view name);
-    /// Whether the file is of version 1, which records no name.
-    static bool is_unnamed(base::Bytes first);
     /// Whether the file header never fully reached the disk: it is truncated, or all zeros after a power
     /// loss.
     static bool is_unwritten(base::Bytes first);

@@ -279,7 +279,7 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
     const auto found = tokens.find(id);
     if (found == tokens.end() || !token_secret_of_) return std::nullopt;
     const auto owner = base::parse_principal(found->second.owner);
-    // Earlier versions also issued tokens to other principal types, which bypass ACLs.
+    // Other principal types bypass ACLs, so a token must never log in as one.
     if (!owner || owner->type != "User") return std::nullopt;
     std::erase_if(token_credentials_,
                   [&](const auto& entry) { return !tokens.contains(entry.first.second); });

@@ -22,7 +22,7 @@
 namespace storage {
 namespace {
 
-/// A snapshot from Kafka or an earlier release has only each producer's last batch. This adds earlier ones
+/// A snapshot from Kafka has only each producer's last batch. This adds earlier ones
 /// from near the end of the log.
 Result<> enrich_producers(ProducerState& producers, Segment& active, const LogConfig& config,
                           base::TimestampMs now) {

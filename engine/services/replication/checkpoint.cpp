@@ -6,9 +6,7 @@
 namespace replication {
 namespace {
 
-/// Version 2 appends the checksum of each position's batch. Version 3 appends the fingerprint of the masks.
-/// Only a masked copy writes it, so that a release without masks resumes every other copy, but not that one.
-constexpr std::int64_t unmasked_version = 2, masked_version = 3;
+constexpr std::int64_t checkpoint_format_version = 3;
 
 /// The format is a sequence of big-endian 64-bit integers and raw bytes.
 struct CheckpointWriter {
@@ -64,8 +62,7 @@ OffsetSyncs::Pair Checkpoint::floor(std::int64_t source_offset) const {
 
 std::vector<base::Byte> encode(const Checkpoint& checkpoint) {
     CheckpointWriter writer;
-    const bool is_masked = !checkpoint.masks_fingerprint.empty();
-    writer.number(is_masked ? masked_version : unmasked_version);
+    writer.number(checkpoint_format_version);
     writer.number(checkpoint.run);
     writer.bytes(base::as_bytes(checkpoint.source_cluster));
     writer.bytes(checkpoint.source_id.bytes);
@@ -77,14 +74,14 @@ std::vector<base::Byte> encode(const Checkpoint& checkpoint) {
     for (const OffsetSyncs::Run& run : checkpoint.syncs.runs())
         for (const std::int64_t each : {run.source, run.target, run.count}) writer.number(each);
     for (const Position& position : checkpoint.positions) writer.number(position.batch_crc);
-    if (is_masked) writer.bytes(base::as_bytes(checkpoint.masks_fingerprint));
+    writer.bytes(base::as_bytes(checkpoint.masks_fingerprint));
     return std::move(writer.out);
 }
 
 std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     CheckpointReader reader{bytes, true};
     const std::int64_t version = reader.number(1);
-    if (version > masked_version) return std::nullopt;
+    if (version != checkpoint_format_version) return std::nullopt;
     Checkpoint checkpoint;
     checkpoint.run = reader.number();
     checkpoint.source_cluster = base::as_text(reader.bytes());
@@ -97,10 +94,9 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     std::vector<OffsetSyncs::Run> runs;
     for (std::int64_t left = reader.number(); left > 0 && reader.valid; --left)
         runs.push_back({reader.number(), reader.number(), reader.number(1)});
-    if (version >= 2)
-        for (Position& position : checkpoint.positions)
-            position.batch_crc = static_cast<std::uint32_t>(reader.number());
-    if (version >= masked_version) checkpoint.masks_fingerprint = base::as_text(reader.bytes());
+    for (Position& position : checkpoint.positions)
+        position.batch_crc = static_cast<std::uint32_t>(reader.number());
+    checkpoint.masks_fingerprint = base::as_text(reader.bytes());
     if (!reader.valid || !reader.rest.empty()) return std::nullopt;
     checkpoint.syncs = OffsetSyncs(std::move(runs));
     return checkpoint;

@@ -2,8 +2,8 @@
 
 #include "base/base64.h"
 #include "base/clock.h"
-#include "platform/spawn.h"
 #include "base/text.h"
+#include "platform/spawn.h"
 #include "session/contexts/files.h"
 #include "platform/files.h"
 
@@ -29,7 +29,7 @@ struct ToolResult {
 ToolResult run_secret_tool(std::vector<std::string> words, std::string_view input, base::Duration timeout) {
     words.insert(words.begin(), "secret-tool");
     const auto result = platform::run_to_exit({std::move(words), platform::current_environment(), {}},
-                                          {.timeout = timeout, .input = input, .has_own_group = false});
+                                              {.timeout = timeout, .input = input, .has_own_group = false});
     if (result.start_error == ENOENT)
         return {false, "", "secret-tool is not installed (package libsecret-tools)"};
     if (result.start_error != 0) return {false, "", "secret-tool cannot be started"};
@@ -99,14 +99,11 @@ base::Result<> remove_from_keyring(const std::string& id) {
     return keyring_error("delete the secrets from", result, "Delete the entry in your keyring's manager.");
 }
 
-// The attributes are those of QtKeychain, with which earlier versions stored master keys.
 base::Result<std::string> load_master_key(const std::string& entry) {
     const ToolResult result =
         run_secret_tool({"lookup", "--", "server", "Riparium", "user", entry}, "", keyring_prompt_timeout);
     if (result.succeeded) return result.output;
-    return base::Error(base::ErrorCategory::io,
-                       result.cause() + ". If KWallet has the key in its folder Riparium, copy it with "
-                                        "`secret-tool store --label=Riparium server Riparium user ENTRY`");
+    return base::Error(base::ErrorCategory::io, result.cause());
 }
 
 base::Result<std::string> store_master_key(const std::string& entry, const std::string& key) {

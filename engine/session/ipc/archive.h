@@ -33,11 +33,6 @@ public:
         }
     }
     void transfer(bool& value) { value = count(value, 1) != 0; }
-    /// Encoded like a bool, which it is in the event histories of earlier versions.
-    void transfer(api::FaultRule::Close& value) {
-        constexpr auto last = static_cast<std::size_t>(api::FaultRule::Close::after_handling);
-        value = static_cast<api::FaultRule::Close>(count(static_cast<std::size_t>(value), last));
-    }
     void transfer(base::Uuid& id) { raw(id.bytes.data(), id.bytes.size()); }
     void transfer(std::string& text) { transfer_bytes(text); }
     void transfer(std::vector<base::Byte>& bytes) { transfer_bytes(bytes); }

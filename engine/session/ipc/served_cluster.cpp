@@ -57,8 +57,7 @@ void ServedCluster::attach() {
                                                  api::ClusterState::stopped);
                                   }});
     timer_.set_after(std::chrono::seconds(10), [this] {
-        disconnect("The process that serves the cluster is not responding. It may be suspended, or be an "
-                   "older version of Riparium.",
+        disconnect("The process that serves the cluster is not responding. It may be suspended.",
                    api::ClusterState::failed);
     });
 }

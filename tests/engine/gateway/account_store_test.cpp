@@ -2,19 +2,17 @@
 
 #include "support/test_program.h"
 
-#include <QProcess>
 #include <QTemporaryDir>
 #include <fstream>
 
 #ifndef Q_MOC_RUN
 namespace {
 
-/// The account.json of an older build. It uses every service.
-base::JsonObject old_document() {
-    QProcess tar;
-    tar.start("tar", {"-xzOf", RIPARIUM_TEST_DATA "/old_folders/version-1.tar.gz", "account/account.json"});
-    tar.waitForFinished();
-    return base::parse_object(tar.readAllStandardOutput().toStdString()).value();
+/// An account.json that uses many services.
+base::JsonObject sample_account_document() {
+    std::ifstream file(RIPARIUM_TEST_DATA "/account.json");
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    return base::parse_object(text).value();
 }
 
 gateway::Cluster& stored_cluster(gateway::AccountStore& store, std::string_view name) {
@@ -54,12 +52,12 @@ std::string load_error(const gateway::AccountStore& store) {
 
 class AccountStoreTest : public QObject {
     Q_OBJECT
-    const base::JsonObject document_ = old_document();
-    gateway::AccountStore old_store() const { return gateway::read_store(document_).value(); }
+    const base::JsonObject document_ = sample_account_document();
+    gateway::AccountStore sample_store() const { return gateway::read_store(document_).value(); }
 
 private slots:
-    void the_file_of_an_older_build_fills_every_store() {
-        gateway::AccountStore store = old_store();
+    void the_file_fills_every_store() {
+        gateway::AccountStore store = sample_store();
         const gateway::Cluster &orders = stored_cluster(store, "orders"),
                                &backup = stored_cluster(store, "backup");
         QCOMPARE(orders.info.state, msk::ClusterState::active);
@@ -85,24 +83,20 @@ private slots:
         QCOMPARE(store.acm_pca.authorities.begin()->second.certificates.size(), 1U);
         QCOMPARE(store.ec2.subnet_azs.at("subnet-0b"), 1);
         VERIFY_CONTAINS(store.ec2.security_groups, "sg-0a");
-        QCOMPARE(store.cloudwatch.alarms.at("offline").metric.dimension("Cluster Name"), "orders");
+        QCOMPARE(store.cloudwatch.alarms.begin()->second.metric.dimension("Cluster Name"), "orders");
         VERIFY_CONTAINS(store.logs.groups, "brokers");
         QVERIFY(store.settings.slow);
         QVERIFY(!store.rates.date.empty());
         QCOMPARE(store.auto_scaling.clusters.at(orders.info.arn).policy->target_percent, 60.0);
     }
 
-    void saving_loses_nothing_that_an_older_build_wrote() {
-        const gateway::AccountStore store = old_store();
+    void saving_loses_nothing() {
+        const gateway::AccountStore store = sample_store();
         const base::JsonObject saved =
             base::parse_object(base::json_text(gateway::store_document(store))).value();
         QCOMPARE(gateway::read_store(saved).value(), store);
         const auto now = scalars_of(saved);
-        base::JsonObject expected = document_;
-        expected["version"] = 5; // The older build accepts only 1, so it cannot erase what it does not know.
-        for (const auto& [path, value] : scalars_of(expected)) {
-            if (path.ends_with("|isReplicatorReference") || path.ends_with("|replicatorResourceArn"))
-                continue; // These fields are derived from others.
+        for (const auto& [path, value] : scalars_of(document_)) {
             QVERIFY2(now.contains(path), path.c_str());
             const base::Json& kept = now.at(path);
             QVERIFY2(kept == value || (kept.is_double() && kept.get_double() == value.to_number<double>()),
@@ -129,6 +123,7 @@ private slots:
         const std::pair<Damage, const char*> cases[] = {
             {[](auto&, auto& it) { it.operations.clear(); }, "must be the last"},
             {[](auto&, auto& it) { it.operations.back().steps.emplace_back(); }, "three steps"},
+            {[](auto& all, auto&) { all.iam.policy_details.clear(); }, "managed policy"},
             {[](auto&, auto& it) { it.work.reset(); }, "has no work"},
             {[](auto&, auto& it) { it.info.state = msk::ClusterState::active; }, "state does not allow"},
             {[](auto&, auto& it) { it.info.arn += 'x'; }, "info.clusterArn"},
@@ -139,7 +134,7 @@ private slots:
             {[](auto& all, auto&) { all.msk.replicators.begin()->second.replication.groups.exclude = {"("}; },
              "regular expression"}};
         for (const auto& [damage, message] : cases) {
-            gateway::AccountStore store = old_store();
+            gateway::AccountStore store = sample_store();
             damage(store, stored_cluster(store, "backup"));
             QVERIFY2(load_error(store).find(message) != std::string::npos, message);
         }
@@ -150,8 +145,9 @@ private slots:
         const std::filesystem::path folder = temporary.path().toStdString();
         for (const auto& [content, cause] :
              {std::pair{"[1, 2", "not a JSON object"},
-              {R"({"version": 6})", "version must be from 1 to 5"},
-              {R"({"version": 1, "clusters": {"a": 5}})", "clusters.a must be an object"}}) {
+              {R"({"version": 7})", "a newer Riparium"},
+              {R"({"version": 5})", "an earlier build"},
+              {R"({"version": 6, "clusters": {"a": 5}})", "clusters.a must be an object"}}) {
             std::ofstream(folder / "account.json") << content;
             const auto store = gateway::load_account_store(folder);
             QVERIFY(!store);
@@ -160,19 +156,8 @@ private slots:
         }
     }
 
-    void a_replicator_from_an_older_build_gets_its_configured_role() {
-        base::JsonObject document = document_;
-        document.at("replicators").as_object().begin()->value().as_object().erase("role");
-        const auto role = [&] {
-            return gateway::read_store(document).value().msk.replicators.begin()->second.role_arn;
-        };
-        QCOMPARE(role(), "arn:aws:iam::000000000000:role/copier");
-        document["iam"] = base::JsonObject();
-        QCOMPARE(role(), ""); // Only the root can have created it.
-    }
-
     void stored_paths_are_confined_to_the_account() {
-        gateway::AccountStore store = old_store();
+        gateway::AccountStore store = sample_store();
         gateway::Cluster &own = stored_cluster(store, "backup"), &adopted = stored_cluster(store, "orders");
         own.document = "/etc/passwd";
         own.folder = adopted.folder = "/a/../../outside";
@@ -193,7 +178,7 @@ private slots:
 
     void a_copied_account_drops_adopted_clusters_and_a_moved_one_keeps_them() {
         const QTemporaryDir original;
-        gateway::AccountStore moved = old_store();
+        gateway::AccountStore moved = sample_store();
         moved.journal.folder = original.path().toStdString();
         stored_cluster(moved, "orders").adopted = true;
         gateway::AccountStore copied = moved;

@@ -29,20 +29,20 @@ QString open_error(const base::Result<crypto::Keyring>& opened) {
     return QString::fromStdString(opened ? "(opened)" : opened.error().detail);
 }
 
-/// Writes a file in the first encrypted format, which records no name.
-void write_unnamed_file(const fs::path& path, const crypto::Keyring& ring, std::string_view text) {
-    std::vector<base::Byte> head{'R', 'I', 'P', 'E', 'N', 'C', 0, 1, 0, 0, 0, 1, 0, 0, 0, 0};
-    head.resize(crypto::SealedBlocks::head, 7);
-    const base::Bytes part = base::as_bytes(text);
-    platform::PosixDisk plain;
-    const base::Buffer stored = crypto::SealedBlocks(**ring.key(1), head).seal(0, {&part, 1});
-    QVERIFY(platform::write_new_file(plain, path, stored.bytes()));
-}
-
 api::ChangeKey key_change(api::KeyAction action) {
     api::ChangeKey change;
     change.action = action;
     return change;
+}
+
+/// Writes an encrypted file and rotates the key, so that a conversion has to rewrite the file.
+void write_unconverted_file(const LockedFolder& fixture, const fs::path& path) {
+    platform::PosixDisk plain;
+    EncryptedDisk disk(plain);
+    disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open()), fixture.data);
+
+    QVERIFY(platform::write_new_file(disk, path, base::as_bytes("kept")));
+    QVERIFY(fixture.at_rest.change_key(key_change(api::KeyAction::rotate)));
 }
 
 } // namespace
@@ -113,23 +113,6 @@ private slots:
         QVERIFY(!running.key(1));
     }
 
-    void files_of_the_first_format_are_converted_once_and_refused_afterwards() {
-        LockedFolder fixture;
-        const fs::path log = fixture.data / "broker-1" / "0.log";
-        write_unnamed_file(log, *fixture.at_rest.open(), "kept");
-        platform::PosixDisk plain;
-        EncryptedDisk disk(plain);
-        disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open_and_encrypt()),
-                               fixture.data);
-        const auto bytes = platform::read_file(disk, log);
-        QVERIFY(bytes);
-        QCOMPARE(base::as_text(*bytes), "kept");
-
-        write_unnamed_file(log, *fixture.at_rest.open(), "put back");
-        QVERIFY(fixture.at_rest.open_and_encrypt());
-        QVERIFY(!platform::read_file(disk, log));
-    }
-
     void an_unreadable_file_does_not_stop_the_conversion_data() {
         QTest::addColumn<QString>("folder");
         QTest::addColumn<bool>("enforced");
@@ -143,8 +126,7 @@ private slots:
         const fs::path damaged = fixture.data / "broker-1" / folder.toStdString() / "0.log";
         const fs::path intact = damaged.parent_path() / "1.log";
         fs::create_directory(damaged.parent_path());
-        for (const fs::path& path : {damaged, intact})
-            write_unnamed_file(path, *fixture.at_rest.open(), "kept");
+        for (const fs::path& path : {damaged, intact}) write_unconverted_file(fixture, path);
         platform::PosixDisk plain;
         auto stored = *platform::read_file(plain, damaged);
         stored.back() ^= 1U;
@@ -165,7 +147,7 @@ private slots:
     void a_conversion_that_cannot_write_reports_the_space_it_needs() {
         LockedFolder fixture;
         const fs::path log = fixture.data / "broker-1" / "0.log";
-        write_unnamed_file(log, *fixture.at_rest.open(), "kept");
+        write_unconverted_file(fixture, log);
         fs::create_directories(log.string() + ".rewritten"); // The copy cannot be created.
         const QString message = open_error(fixture.at_rest.open_and_encrypt());
         VERIFY_CONTAINS(message, QString("needs %1 bytes of free disk space").arg(fs::file_size(log)));

@@ -148,15 +148,14 @@ private slots:
     void a_broker_known_only_from_its_folder_and_the_metadata_log_is_restored() {
         const auto layout = *api::preset("dev");
         {
-            local::EmbeddedCluster session(layout, {data_dir("older"), 1});
+            local::EmbeddedCluster session(layout, {data_dir("unlisted"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
             VERIFY_HOLDS(watch.ask(topic("orders", 8)), api::Done);
         }
-        // Older versions did not list such brokers in nodes.json.
-        std::filesystem::remove(data_dir("older") / "nodes.json");
-        local::EmbeddedCluster session(layout, {data_dir("older"), 1});
+        std::filesystem::remove(data_dir("unlisted") / "nodes.json");
+        local::EmbeddedCluster session(layout, {data_dir("unlisted"), 1});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(watch.cluster.findings.size(), std::size_t{1});

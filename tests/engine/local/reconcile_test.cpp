@@ -109,7 +109,7 @@ private slots:
     }
     void a_broker_known_only_from_its_folder_and_the_metadata_log_is_restored() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
-        inputs.previous_layout.reset(); // Older versions did not save this.
+        inputs.previous_layout.reset(); // nodes.json was lost.
         inputs.previous_document.reset();
         inputs.folders.insert(4);
         inputs.assigned[4] = {"b", 3};

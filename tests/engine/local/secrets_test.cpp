@@ -67,42 +67,6 @@ private slots:
         QCOMPARE(text_in(cluster.authority()), own);
     }
 
-    void joining_removes_a_stored_account_key_and_keeps_issued_certificates() {
-        // Its CA stands in for the account's, which older versions copied into each cluster.
-        SecretsFolderFixture fixture;
-        const crypto::Identity ca{text_in(fixture.secrets.authority()),
-                                  text_in(fixture.secrets.folder() / "ca.key")};
-        const crypto::Identity client = fixture.client("CN=app");
-        fixture.client("CN=gone");
-        QVERIFY(fixture.secrets.revoke("CN=gone"));
-        QVERIFY(fixture.secrets.import_authority(ca)); // Leaves a second copy in former-ca-*.key.
-        fixture.clock.advance(day);
-        QVERIFY(fixture.secrets.join_account(ca));
-        for (const auto& entry : fs::recursive_directory_iterator(fixture.secrets.folder()))
-            QVERIFY2(text_in(entry.path()) != ca.key, entry.path().c_str());
-        QVERIFY(crypto::check_chain(client.certificates, text_in(fixture.secrets.client_authorities()),
-                                    crypto::Side::client, fixture.clock.wall_ms()));
-        QCOMPARE(crypto::revoked_serials(text_in(fixture.secrets.revocations()))->size(), 1U);
-        QCOMPARE(*fixture.secrets.revoke("CN=app"), 1U);
-    }
-
-    void joining_removes_node_keys_that_the_accounts_ca_certified() {
-        SecretsFolderFixture fixture;
-        const crypto::Identity ca{text_in(fixture.secrets.authority()),
-                                  text_in(fixture.secrets.folder() / "ca.key")};
-        const Secrets::Files old = fixture.secrets.node("owner", names).value();
-        const fs::path exported = fixture.data / "kafka/broker-1.served.pem";
-        QVERIFY(platform::make_private_folder(exported.parent_path()));
-        QVERIFY(platform::write_private_file(exported, text_in(old.key) + text_in(old.certificates)));
-        fixture.clock.advance(day);
-        QVERIFY(fixture.secrets.join_account(ca));
-        for (const fs::path& file : {old.key, old.certificates, exported})
-            QVERIFY2(!fs::exists(file), file.c_str());
-        const Secrets::Files current = fixture.secrets.node("owner", names).value();
-        QVERIFY(fixture.secrets.join_account(ca));
-        QVERIFY(fs::exists(current.key));
-    }
-
     void all_files_are_private_to_the_owner() {
         SecretsFolderFixture fixture;
         QVERIFY(fixture.secrets.node("broker-1", names));

@@ -284,23 +284,6 @@ private slots:
         }
         VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::broker, "1"));
     }
-    void stored_lists_with_empty_elements_are_repaired_on_controller_activation() {
-        Cluster cluster;
-        cluster.create("t");
-        ConfigRecord old;
-        old.resource_type = 2;
-        old.resource_name = "t";
-        old.name = "cleanup.policy";
-        old.value = "compact,";
-        cluster.write({versioned(std::move(old))});
-        const StaticConfig nothing;
-        const auto layers = config_layers(cluster.image(), BrokerId(1), nothing, "t");
-        QVERIFY(effective_topic_config(layers).cleanup_compact);
-        QVERIFY(!effective_topic_config(layers).cleanup_delete);
-        cluster.write(cluster.core.activate(cluster.now).records);
-        QCOMPARE(override_of(cluster, "t", "cleanup.policy"), std::string("compact"));
-        VERIFY_EMPTY(cluster.core.activate(cluster.now).records);
-    }
     void a_stored_invalid_config_does_not_block_other_changes() {
         Cluster cluster;
         ConfigRecord old;
@@ -454,15 +437,6 @@ private slots:
         for (const char* key : {"plugin.key", "num.io.threads"})
             QCOMPARE(alter(cluster, 4, "1", {{key, 2, "8"}}).error_code, code(ErrorCode::invalid_config));
         QCOMPARE(alter(cluster, 16, "s", {{"metrics", 2, std::string(INT16_MAX, 'm')}}).error_code, 0);
-    }
-    void activation_leaves_configs_alone_that_it_need_not_or_cannot_repair() {
-        Cluster cluster(1);
-        for (const auto& [key, value] : {std::pair("plugin.key", "a,"),
-                                         {"log.cleanup.policy", "x,"},
-                                         {"num.io.threads", "8,"},
-                                         {"ssl.cipher.suites", "a, b"}})
-            cluster.put_config(ConfigResourceType::broker, "1", key, value);
-        VERIFY_EMPTY(cluster.core.activate(cluster.now).records);
     }
     void an_older_release_shows_only_its_own_keys_and_resources() {
         const StaticConfig config{{"riparium.kafka.version", "3.6.0"},

@@ -31,20 +31,6 @@ std::string change(Cluster& cluster, std::string_view feature, std::int16_t leve
 class ControllerFeaturesTest : public QObject {
     Q_OBJECT
 private slots:
-    void streams_groups_are_enabled_in_an_older_cluster_unless_they_were_turned_off() {
-        Cluster cluster(1);
-        QCOMPARE(change(cluster, streams_feature, 0, safe_downgrade), "");
-        cluster.commit(cluster.core.activate(cluster.now));
-        QCOMPARE(cluster.image().feature_level(streams_feature), 0);
-
-        Cluster older(0);
-        QCOMPARE(change(older, streams_feature, 0, safe_downgrade), "");
-        auto request = Cluster::registration(1);
-        std::erase_if(request.features, [](const auto& feature) { return feature.name == streams_feature; });
-        QCOMPARE(older.commit(older.core.register_broker(request, older.next, older.now)).error_code, 0);
-        older.commit(older.core.activate(older.now));
-        QCOMPARE(older.image().feature_level(streams_feature), 1);
-    }
     void a_downgrade_requires_a_downgrade_type() {
         Cluster cluster;
         const auto level = [&] { return cluster.image().feature_level(transaction_feature); };

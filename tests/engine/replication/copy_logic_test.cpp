@@ -206,11 +206,10 @@ private slots:
         QCOMPARE(search.result().syncs.runs().size(), std::size_t{1});
         QCOMPARE(search.result().floor(25).target, 10);
     }
-    void a_checkpoint_of_version_1_is_read() {
+    void a_checkpoint_of_another_version_is_not_read() {
         auto bytes = encode(checkpoint_at({{3, 2, 1, 77}}));
-        bytes[7] = 1;
-        bytes.resize(bytes.size() - 8);
-        QCOMPARE(decode_checkpoint(bytes).value().acknowledged(), (Position{3, 2, 1}));
+        bytes[7] = 2;
+        QVERIFY(!decode_checkpoint(bytes));
     }
     void the_last_batch_decides_between_two_announcements() {
         ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);

@@ -104,7 +104,7 @@ class Emulator(unittest.TestCase):
         mapping = functions.create_event_source_mapping(**name, EventSourceArn=arn_of('sqs', 'java'))['UUID']
         assert_refused(functions.update_function_configuration, **name, Runtime='java21')
 
-        # This leaves the function as an older version of Riparium would have stored it.
+        # This leaves the function with a runtime that nothing can run.
         self.ctl('function', 'add', 'java', '--command', 'cat')
         functions.update_function_configuration(**name, Runtime='java21')
         self.ctl('function', 'remove', 'java')

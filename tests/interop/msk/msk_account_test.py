@@ -5,7 +5,6 @@ import json
 import os
 import pathlib
 import resource
-import shutil
 import socket
 import ssl
 import stat
@@ -227,10 +226,6 @@ class Lifecycle(unittest.TestCase):
             self.assertEqual(leaks(), [])
             with Server('--data-dir', data) as alone:
                 self.assertNotIn('IAM logins are refused', alone.stderr())
-            # The folder as older versions left it.
-            (data / 'iam.json').write_text(json.dumps({**json.loads((data / 'iam.json').read_text()), 'iam': store['iam']}))
-            for name in 'ca.pem', 'ca.key':
-                shutil.copy(f'{folder}/security/{name}', data / 'security')
             with Account(folder) as account:
                 account.active(arn)
                 with RawConnection(account.brokers(arn, 'SaslIam'), account.ca_file) as connection:

@@ -86,22 +86,6 @@ class Replicator(unittest.TestCase):
             until(lambda: copies() and 'kafka-cluster:ReadData' in reported(), 'one topic is copied and one is denied')
             self.assertEqual(copies(), ['orders'])
 
-    def test_a_replicator_of_an_older_version_gets_the_role_that_it_named(self):
-        def roles_after_restart(folder):
-            store = pathlib.Path(folder, 'account.json')
-            content = json.loads(store.read_text())
-            content['replicators'] = {'old': {'serviceExecutionRoleArn': 'arn:aws:iam::000000000000:role/service-role/copier'}}
-            store.write_text(json.dumps(content))
-            with self.account(folder):
-                return [item['role'] for item in json.loads(store.read_text())['replicators'].values()]
-        with Folder() as folder:
-            with self.account(folder):
-                pass
-            self.assertEqual(roles_after_restart(folder), [''])  # Only the root user can have created it.
-            with self.account(folder) as account:
-                account.client('iam').create_user(UserName='alice')
-            self.assertEqual(roles_after_restart(folder), ['arn:aws:iam::000000000000:role/copier'])
-
     def test_bidirectional_replication_reverts_no_config_change_and_reports_lag(self):
         with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west')]

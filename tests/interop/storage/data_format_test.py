@@ -1,12 +1,17 @@
-"""Checks that every way of opening a folder of a later format version refuses it, and leaves it untouched."""
+"""Checks that every way of opening a folder of another format version refuses it, and leaves it untouched."""
+import json
 import os
 import pathlib
 import unittest
 
 from harness.server import Folder, Server, run_cli
 
+FOLDER_VERSION, ACCOUNT_VERSION = 2, 6
+NEWER = 'written by a newer Riparium (format version 99'
+EARLIER = 'written by an earlier build of Riparium'
 
-class LaterFormat(unittest.TestCase):
+
+class OtherFormat(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(Folder()))
         self.document, self.data = self.folder / 'shop.yaml', self.folder / 'shop.data'
@@ -22,12 +27,12 @@ class LaterFormat(unittest.TestCase):
     def snapshot(self):
         return {path: (path.stat().st_ctime_ns, path.is_file() and path.read_bytes()) for path in self.folder.rglob('*')}
 
-    def assert_refused(self, *words, **options):
+    def assert_refused(self, *words, message=NEWER, **options):
         with self.subTest(words):
             before = self.snapshot()
             done = run_cli(*words, code=None, **options)
             self.assertNotEqual(done.returncode, 0)
-            self.assertEqual(done.stderr.count('written by a newer Riparium (format version 99'), 1, done.stderr)
+            self.assertEqual(done.stderr.count(message), 1, done.stderr)
             self.assertEqual(self.snapshot(), before)
 
     def test_no_command_uses_the_folder(self):
@@ -42,10 +47,19 @@ class LaterFormat(unittest.TestCase):
         self.assert_refused('cluster', 'delete', self.data, '--yes')
         self.assert_refused('clone', '--from', self.data, self.folder / 'clone.yaml')
 
+    def test_the_folder_of_an_earlier_build_is_refused(self):
+        self.create_cluster()
+        nodes = self.data / 'nodes.json'
+        nodes.write_text(json.dumps({**json.loads(nodes.read_text()), 'version': FOLDER_VERSION - 1}))
+
+        self.assert_refused('serve', self.document, message=EARLIER)
+        self.assert_refused('export-kafka', '--data-dir', self.data, message=EARLIER)
+        self.assert_refused('cluster', 'delete', self.data, '--yes', message=EARLIER)
+
     def test_each_file_with_a_version_counts(self):
         self.create_cluster()
         contents = {name: '{"version": 99}' for name in ('losses.json', 'security/keyring.json', 'aws/account.json')}
-        contents['nodes.json'] = '{"version": 1, "layout": {"version": 99}}'
+        contents['nodes.json'] = json.dumps({'version': FOLDER_VERSION, 'layout': {'version': 99}})
         contents['broker-1/meta.properties'] = 'version=99'
         contents['controller-101/__cluster_metadata-0/quorum-state'] = '{"data_version": 99}'
 
@@ -59,10 +73,11 @@ class LaterFormat(unittest.TestCase):
     def test_an_account_is_refused_for_its_own_version_or_that_of_a_cluster(self):
         account = self.folder / 'account'
         (account / 'clusters/shop.data').mkdir(parents=True)
-        for of_account, of_cluster in (99, 1), (1, 99):
+        for of_account, of_cluster, message in ((99, FOLDER_VERSION, NEWER), (ACCOUNT_VERSION - 1, FOLDER_VERSION, EARLIER),
+                                                (ACCOUNT_VERSION, 99, NEWER), (ACCOUNT_VERSION, FOLDER_VERSION - 1, EARLIER)):
             (account / 'account.json').write_text(f'{{"version": {of_account}}}')
             (account / 'clusters/shop.data/nodes.json').write_text(f'{{"version": {of_cluster}}}')
-            self.assert_refused('aws', 'serve', '--data-dir', account)
+            self.assert_refused('aws', 'serve', '--data-dir', account, message=message)
 
 
 if __name__ == '__main__':

@@ -79,17 +79,6 @@ class TieredMskTest(unittest.TestCase):
         self.assertTrue(read(cluster, 'orders', len(records)) == records)
         self.assertIn('cannot be turned off', aws.expect_error(update, 'LOCAL')[2])
 
-    def test_a_cluster_that_only_stored_its_storage_mode_gets_tiering(self):
-        cluster = self.cluster('old')
-        self.account.stop()
-        store = pathlib.Path(self.account.folder, 'account.json')
-        store.write_text(store.read_text().replace('"LOCAL"', '"TIERED"'))
-        self.account.start()
-        self.assertEqual(self.storage_mode(cluster.arn), 'TIERED')
-        self.create(cluster, 'orders', TIERED)
-        fill(cluster, 'orders')
-        await_offloaded(cluster, 'orders')
-
     def test_the_minimums_follow_strict_mode(self):
         self.account.call_raw('PutSettings', strict=True)
         cluster = self.cluster('strict', StorageMode='TIERED')

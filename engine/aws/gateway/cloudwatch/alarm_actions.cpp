@@ -171,7 +171,7 @@ void AlarmActions::run(const MetricAlarm& alarm, std::string_view old_state,
     for (const std::string& action : texts_at(alarm.other_members, list)) {
         Notification notification{alarm.arn, action, alarm_subject(alarm, transition.state),
                                   alarm_message(alarm, old_state, transition)};
-        // An older version stored any action.
+        // account.json is untrusted, so it can hold any action.
         if (const std::string problem = alarm_action_problem(alarm.arn, action); !problem.empty()) {
             report(notification, problem);
         } else if (!gateway_.upstream().is_available()) {

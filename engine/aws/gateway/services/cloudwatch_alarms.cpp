@@ -18,9 +18,9 @@ namespace {
 constexpr std::size_t max_alarms_or_dashboards = 5000;
 
 MetricAlarm* find_alarm(const Call& call, const std::string& arn) {
-    for (auto& [key, alarm] : call.store().cloudwatch.alarms)
-        if (alarm.arn == arn) return &alarm;
-    return nullptr;
+    auto& alarms = call.store().cloudwatch.alarms;
+    const auto found = alarms.find(arn);
+    return found == alarms.end() ? nullptr : &found->second;
 }
 
 std::string alarm_arn(const Call& call, const std::string& name) {
@@ -102,7 +102,6 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
             if (!note.empty())
                 again.add_note(fmt::format("The alarm {} is stored, but lacks data. {}", alarm.name, note));
         auto& alarms = again.store().cloudwatch.alarms;
-        std::erase_if(alarms, [&](const auto& entry) { return entry.second.arn == alarm.arn; });
         MetricAlarm& stored = alarms[alarm.arn] = alarm;
         // The cluster may be starting, or have an alarm of its own with this name.
         stored.has_no_copy = alarm.has_no_copy || responses.back().is<api::Failed>();

@@ -1,24 +1,12 @@
 #include "aws/gateway/store/account_store.h"
 
 #include "base/assert.h"
-#include "kafka/iam/identity_store.h"
 #include "session/local/topology/data_format.h"
 
 #include <fmt/format.h>
 
 namespace gateway {
 namespace {
-
-/// Migrates replicators from an older version, which did not record their creator: each gets the role named
-/// in its request. If the account has no users or roles, the root created it, and it keeps root permissions.
-void assign_replicator_roles(const base::JsonObject& stored, AccountStore& store) {
-    const bool only_root = store.iam.users.empty() && store.iam.roles.empty();
-    for (auto& [arn, replicator] : store.msk.replicators) {
-        if (only_root || base::value_at(stored.at(arn).as_object(), "role")) continue;
-        const std::string& named = replicator.requested_role_arn;
-        replicator.role_arn = iam::role_arn(named.substr(named.rfind('/') + 1));
-    }
-}
 
 /// In the file, each scalable target is stored inside its cluster's entry.
 base::Result<> read_scaling(const base::JsonObject& stored, AutoScalingStore& store) {
@@ -96,21 +84,19 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
-    if (const auto version = base::number_at(document, "version");
-        version < 1 || version > local::account_store_version)
+    if (base::number_at(document, "version") != local::account_store_version)
         return base::Error(base::ErrorCategory::invalid_argument,
-                           fmt::format("version must be from 1 to {}.", local::account_store_version));
+                           fmt::format("version must be {}.", local::account_store_version));
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();
     if (const auto read = read_scaling(base::object_at(json.get_object(), "clusters"), store.auto_scaling);
         !read)
         return read.error();
-    store.iam.complete_policy_details();
-    assign_replicator_roles(base::object_at(json.get_object(), "replicators"), store);
     // An entry without a description can still be listed and deleted.
     for (auto& [arn, cluster] : store.msk.clusters)
         if (!cluster.info.serverless && !cluster.info.provisioned) cluster.info.provisioned.emplace();
+    if (const auto checked = store.iam.check(); !checked) return checked.error();
     if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
     if (const auto checked = store.connect.check(); !checked) return checked.error();

@@ -156,7 +156,7 @@ struct Connector : NamedResource {
     std::int32_t scaled_workers = 1; ///< Autoscaling's last decision.
     std::string cluster_arn;
     std::vector<std::string> azs; ///< The cluster's names for the AZs of the subnets.
-    net::Placement placement;     ///< Its first subnet and its groups. Earlier versions did not store them.
+    net::Placement placement;     ///< Its first subnet and its groups.
     bool uses_tls = false, uses_iam = false;
     std::string role_arn; ///< Empty for the root's permissions.
     msk::BrokerLogs logs;

@@ -68,11 +68,15 @@ void IamStore::erase_role(const std::string& name) {
     roles.erase(name);
 }
 
-void IamStore::complete_policy_details() {
-    std::erase_if(policy_details, [&](const auto& entry) { return !managed_policies.contains(entry.first); });
-    for (const auto& [name, document] : managed_policies)
-        if (ManagedPolicy& policy = policy_details[name]; policy.versions.empty())
-            policy.versions.push_back({policy.default_version, policy.created, document});
+base::Result<> IamStore::check() const {
+    const auto is_complete = [&](const auto& entry) {
+        return managed_policies.contains(entry.first) && !entry.second.versions.empty();
+    };
+    if (policy_details.size() == managed_policies.size() && std::ranges::all_of(policy_details, is_complete))
+        return {};
+
+    return base::Error(base::ErrorCategory::invalid_argument,
+                       "Each managed policy must have a document and a version.");
 }
 
 void IamStore::fields(base::JsonFields& f) {

@@ -28,7 +28,7 @@ struct IamIdentity : IamEntity {
     std::string trust_policy;                           ///< Roles only.
     std::optional<std::int64_t> max_session_seconds;    ///< Roles only. The default is one hour.
     std::map<std::string, std::string> access_keys;     ///< Secret keys by ID. Users only.
-    std::map<std::string, base::TimestampMs> key_dates; ///< Keys from older versions have none.
+    std::map<std::string, base::TimestampMs> key_dates; ///< Creation times, by access key ID.
     std::set<std::string> inactive_keys;
     std::map<std::string, std::string> inline_policies; ///< Documents by name.
     /// The names of the account's managed policies, and the ARNs of AWS managed policies.
@@ -84,8 +84,8 @@ struct IamStore {
     /// Returns the ARN of a "user", "role", "policy" or "instance-profile", which includes its path. One that
     /// does not exist gets `new_path`.
     std::string arn_of(std::string_view type, const std::string& name, std::string_view new_path = "/") const;
-    /// Gives each policy from an older file its details, and drops details that have no policy.
-    void complete_policy_details();
+    /// Fails unless the managed policies and their details match.
+    base::Result<> check() const;
 
     void fields(base::JsonFields& f);
     bool operator==(const IamStore&) const = default;

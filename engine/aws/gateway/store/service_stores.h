@@ -204,7 +204,7 @@ struct CloudWatchDashboard {
 };
 
 struct CloudWatchStore {
-    std::map<std::string, MetricAlarm> alarms;             ///< By ARN. Older versions used the name.
+    std::map<std::string, MetricAlarm> alarms;             ///< By ARN.
     std::map<std::string, CloudWatchDashboard> dashboards; ///< By name.
     std::map<std::string, AlarmTransition> transitions;    ///< By the alarm's ARN.
 

@@ -221,7 +221,7 @@ void NetworkCache::on_tick() {
         const auto is_upstream = [&](const std::string& id) { return ec2.upstream_ids.contains(id); };
         if (std::ranges::none_of(groups, is_upstream) && std::ranges::none_of(subnets, is_upstream)) continue;
         const std::string region(iam::region_of(arn));
-        // The user's own emulator can be changed without the gateway. An earlier version kept no copy.
+        // The user's own emulator can be changed without the gateway.
         const bool may_be_stale = !gateway_.upstream().url().empty() || regions_[region].failed ||
                                   !ec2.upstream_networks.contains(region);
         if (may_be_stale && regions_[region].in_flight == 0 && gateway_.upstream().may_have_resources())

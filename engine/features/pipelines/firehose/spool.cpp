@@ -25,11 +25,11 @@ std::string delivered_text(std::int64_t offset) {
     return fmt::format("{0} {0}.", offset);
 }
 
-/// Returns 0 for a damaged file, which only causes duplicates. Earlier versions wrote the offset once.
+/// Returns 0 for a damaged file, which only causes duplicates.
 std::int64_t parse_delivered(std::string_view text) {
     const std::string_view first = text.substr(0, text.find(' '));
     const std::int64_t offset = parse_spool_offset(first).value_or(0);
-    return text == first || text == delivered_text(offset) ? offset : 0;
+    return text == delivered_text(offset) ? offset : 0;
 }
 
 } // namespace
@@ -174,7 +174,7 @@ void Spool::release_before(std::int64_t next_offset) {
         segments_.erase(first);
     }
     (void)platform::replace_file(disk_, folder_ / delivered_file, base::as_bytes(delivered_text(delivered_)),
-                                false);
+                                 false);
 }
 
 std::int64_t Spool::lag() const {

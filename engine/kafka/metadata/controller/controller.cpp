@@ -36,16 +36,6 @@ RecordToWrite to_feature_record(std::string_view name, std::int16_t level) {
     return versioned(std::move(record));
 }
 
-/// Whether a build without streams groups stored the cluster. The image does not keep a level of 0, so only
-/// the registrations tell such a cluster from one whose administrator has turned the feature off.
-bool predates_streams_groups(const ClusterImage& image) {
-    const auto supports = [](const auto& entry) {
-        return entry.second.features.contains(std::string(streams_feature));
-    };
-    return image.feature_level(streams_feature) == 0 && !image.brokers().empty() &&
-           std::ranges::none_of(image.brokers(), supports);
-}
-
 } // namespace
 
 Decision<NoResponse> ControllerCore::activate(base::Instant now) {
@@ -64,8 +54,6 @@ Decision<NoResponse> ControllerCore::activate(base::Instant now) {
         abort.reason = "failover";
         decision.records.push_back(versioned(std::move(abort)));
     }
-    for (RecordToWrite& record : repair_list_configs()) decision.records.push_back(std::move(record));
-    if (predates_streams_groups(image_)) decision.records.push_back(to_feature_record(streams_feature, 1));
     // The previous controller may have committed only the first batches of a large decision that unfenced a
     // broker. One pass with any active broker elects all the leaders that are still missing.
     const auto& brokers = image_.brokers();

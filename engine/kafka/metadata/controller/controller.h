@@ -232,7 +232,6 @@ private:
     // controller_configs.cpp
     base::Result<Records> set_configs(const ConfigResource& resource, ClusterImage::Configs wanted) const;
     base::Result<> check_configs(const ConfigResource& resource, const ClusterImage::Configs& wanted) const;
-    Records repair_list_configs() const;
 
     // controller_features.cpp
     base::Result<> check_feature(const wire::UpdateFeaturesRequest::FeatureUpdateKey& requested) const;

@@ -171,26 +171,6 @@ base::Result<> check_broker_resource(const ClusterImage& image, const StaticConf
 
 } // namespace
 
-// Earlier versions accepted lists with an empty element, but Apache Kafka does not start with one.
-ControllerCore::Records ControllerCore::repair_list_configs() const {
-    Records records;
-    for (const auto& [resource, configs] : image_.configs()) {
-        for (const auto& [name, value] : configs) {
-            const ConfigDefinition* key = find_config(resource.type, name);
-            if (!key || key->type != ConfigType::list || validate_value(*key, value)) continue;
-            std::string repaired = fmt::format("{}", fmt::join(parse_list(value), ","));
-            if (!validate_value(*key, repaired)) continue;
-            ConfigRecord record;
-            record.resource_type = static_cast<std::int8_t>(resource.type);
-            record.resource_name = resource.name;
-            record.name = name;
-            record.value = std::move(repaired);
-            records.push_back(versioned(std::move(record)));
-        }
-    }
-    return records;
-}
-
 base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
                                              const ClusterImage::Configs& wanted) const {
     if (!has_config_resource(release_of(settings_.static_config), resource.type))

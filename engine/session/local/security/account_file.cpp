@@ -52,9 +52,8 @@ base::Result<std::string> load_account_document(const std::filesystem::path& dat
     if (document->empty()) return std::string();
     const std::filesystem::path account = base::text_at(*document, "account");
     if (const auto store = read_account_store(account); store && account.is_absolute()) {
-        if (const auto written = write_account_file(data_dir, *document); !written) return written.error();
         (*document)["iam"] = base::object_at(*store, "iam");
-    } else if (!document->contains("iam")) {
+    } else {
         base::log::warn(
             "cluster",
             "IAM logins are refused, because the cluster's account in {} cannot be read. Start the "

@@ -27,8 +27,7 @@ base::Result<base::JsonObject> read_account_file(const std::filesystem::path& da
 base::Result<> write_account_file(const std::filesystem::path& data_dir, base::JsonObject document);
 
 /// Returns the api::UseAccount document for a start, or an empty string if the cluster belongs to no
-/// account. If the account cannot be read, the document refuses every IAM login. Removes the identities that
-/// an older version stored in the file, unless they are the only copy.
+/// account. If the account cannot be read, the document refuses every IAM login.
 base::Result<std::string> load_account_document(const std::filesystem::path& data_dir);
 
 } // namespace local

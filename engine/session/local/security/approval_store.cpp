@@ -76,19 +76,6 @@ if (!approval) return true;
     return false;
 }
 
-/// Earlier versions stored approvals without the folder's identity. One is renamed to `file` unless the
-/// folder was created later. `serve` granted its options just before it created the folder.
-void upgrade_approval(const api::Approval& approval, const fs::path& file) {
-    const fs::path old = file.parent_path() / digest_of(approval);
-    const auto granted = platform::file_status(old);
-if (!granted) return;
-const auto folder = platform::identity_of_folder(approval.folder);
-if (folder.inode == 0 || folder.created.seconds > granted->modified.seconds + 2) return;
-    std::error_code ignored;
-    fs::rename(old, file, ignored);
-    record_use(file);
-}
-
 /// Approvals that could not be stored, by digest. The control, watch and gateway threads share them.
 std::mutex unstored_mutex;
 std::set<std::string> unstored_approvals;
@@ -100,10 +87,8 @@ ApprovalStore::ApprovalStore() : root_(AddressRegistry::default_path().parent_pa
 }
 
 fs::path ApprovalStore::file_of(const api::Approval& approval) const {
-    const fs::path file = root_ / folder_digest(approval.folder) /
-                          (digest_of(approval) + '-' + folder_identity(approval.folder));
-    if (!root_.empty()) upgrade_approval(approval, file);
-    return file;
+    return root_ / folder_digest(approval.folder) /
+           (digest_of(approval) + '-' + folder_identity(approval.folder));
 }
 
 std::string ApprovalStore::id_of(const api::Approval& approval) {

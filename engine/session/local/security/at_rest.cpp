@@ -294,9 +294,7 @@ private:
         const auto head = read_encryption_header(plain_, path);
         if (!head) return unreadable(path.parent_path(), head.error());
         const auto key = crypto::SealedBlocks::key_id(*head);
-        if (goal_ == Goal::decrypt ? !key
-                                   : key == ring_.current() && !crypto::SealedBlocks::is_unnamed(*head))
-            return {};
+        if (goal_ == Goal::decrypt ? !key : key == ring_.current()) return {};
         count_file();
         const auto rewritten = goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
                                                       : rewrite_file(encrypted_, encrypted_, path);

@@ -30,7 +30,7 @@ public:
     /// Returns the keyring. For an unencrypted cluster with a master key, creates the keyring and, if needed,
     /// the key file. Fails if the master key is missing, wrong or readable by other users.
     base::Result<crypto::Keyring> open() const;
-    /// Like open(), but also encrypts plaintext files and old-format files, which record no name, unless
+    /// Like open(), but also encrypts plaintext files, unless
     /// encryption is already enforced. Resumes after a crash. REQUIRES: the caller holds DataDir::lock().
     base::Result<crypto::Keyring> open_and_encrypt() const;
     /// Returns nullopt if the cluster is not encrypted. Reads small files.

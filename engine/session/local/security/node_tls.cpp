@@ -60,8 +60,7 @@ bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca
 }
 
 /// Maps client certificates to principals by ssl.principal.mapping.rules. Client listeners also trust the
-/// account's CA, with which older versions signed the nodes of every cluster, so only `own_ca` can vouch for
-/// a node.
+/// account's CA, but only `own_ca` can vouch for a node.
 net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules rules, const Secrets& secrets,
                                                       std::shared_ptr<const node::Account> account) {
     return [rules = std::move(rules), account = std::move(account), own_ca = secrets.authority(),

@@ -1,7 +1,6 @@
 #include "session/local/security/secrets.h"
 
 #include "platform/private_files.h"
-#include "session/local/topology/kafka_export.h"
 
 #include <algorithm>
 #include <charconv>
@@ -67,24 +66,6 @@ base::Result<crypto::Identity> read_identity(const fs::path& certificates, const
     auto secret = platform::read_private_file(key);
     if (!secret) return secret.error();
     return crypto::Identity{std::move(*text), std::move(*secret)};
-}
-
-/// Removes the node certificates in `folder` that `ca` signed, and their keys.
-base::Result<> remove_nodes_signed_by(const fs::path& folder, const std::string& ca) {
-    std::error_code error;
-    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-        if (at->path().extension() != ".pem") continue;
-        const auto text = platform::read_private_file(at->path());
-        const auto info = text ? crypto::describe(*text) : text.error();
-        if (!info || !info->node || !crypto::signed_by(*text, ca)) continue;
-        for (const fs::path& file : {fs::path(at->path()).replace_extension(".key"), at->path()})
-            if (!fs::remove(file, error) && error)
-                return base::Error(
-                    ErrorCategory::io,
-                    fmt::format("{} cannot be removed: {}. Delete it before you share the folder.",
-                                file.string(), error.message()));
-    }
-    return {};
 }
 
 } // namespace
@@ -233,8 +214,6 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     if (!gone) return gone.error();
     const auto root = platform::read_private_file(authority());
     if (!root) return root.error();
-    // Older versions signed a cluster's clients with the account's CA. They are listed too.
-    const auto account_ca = platform::read_private_file(folder_ / account_ca_file);
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
@@ -243,8 +222,7 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
         const auto text = platform::read_private_file(at->path());
         if (!text) return text.error();
         const auto info = crypto::describe(*text);
-        if (info &&
-            (crypto::signed_by(*text, *root) || (account_ca && crypto::signed_by(*text, *account_ca))))
+        if (info && crypto::signed_by(*text, *root))
             all.push_back({*info, std::ranges::find(*gone, info->serial) != gone->end()});
     }
     std::ranges::sort(all, [](const Issued& a, const Issued& b) {
@@ -362,17 +340,8 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
 base::Result<> Secrets::join_account(const crypto::Identity& account_ca) {
     if (auto made = platform::make_private_folder(folder_); !made) return made;
     const platform::DirectoryLock lock(folder_);
-    const auto holds = [](const fs::path& file, const std::string& text) {
-        const auto content = platform::read_private_file(file);
-        return content && *content == text;
-    };
-    std::error_code error, ignored;
-    for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error))
-        if (at->path().filename().native().starts_with("former-ca-") && holds(at->path(), account_ca.key))
-            fs::remove(at->path(), ignored);
-    for (const fs::path& folder : {folder_, folder_.parent_path() / kafka_export_folder})
-        if (auto removed = remove_nodes_signed_by(folder, account_ca.certificates); !removed) return removed;
-    if (exists() && !holds(authority(), account_ca.certificates)) return {};
+    if (exists()) return {};
+
     const auto own = generate_cluster_ca(clock_.wall_ms());
     const auto cross = own ? crypto::cross_certify_for_servers(account_ca, own->certificates) : own.error();
     if (!cross) return cross.error();

@@ -80,9 +80,8 @@ public:
     /// must be reissued.
     base::Result<> import_authority(const crypto::Identity& authority);
     /// Gives a new cluster its own CA, cross-certified by the account's. The account's key is not stored, and
-    /// the cluster's key cannot authenticate a client on the account's other clusters (decision 0055). In a
-    /// folder of an older version, replaces the account's key and deletes the node keys that it certified,
-    /// also those exported for Apache Kafka. Leaves any other CA as it is.
+    /// the cluster's key cannot authenticate a client on the account's other clusters (decision 0055).
+    /// Leaves an existing CA as it is.
     base::Result<> join_account(const crypto::Identity& account_ca);
     /// Imports the certificate that this node presents to clients. `authorities` is the PEM of its CAs, and
     /// may be empty for a public CA.

@@ -23,6 +23,7 @@ struct VersionedFile {
     fs::path path;
     std::int64_t supported = 0;
     std::string_view member = "version";
+    bool is_kafka_format = false; ///< Its reader handles the lower versions that Apache Kafka defines.
 };
 
 std::vector<fs::path> subfolders_of(const fs::path& folder) {
@@ -45,9 +46,9 @@ std::vector<VersionedFile> versioned_files_of(const fs::path& folder) {
         {folder / own_account_folder / account_store_file, account_store_version}};
 
     for (const fs::path& node : subfolders_of(folder)) {
-        files.push_back({node / "meta.properties", meta_properties_version});
+        files.push_back({node / "meta.properties", meta_properties_version, "version", true});
         files.push_back({node / "__cluster_metadata-0/quorum-state", controller::max_quorum_state_version,
-                         "data_version"});
+                         "data_version", true});
     }
     return files;
 }
@@ -76,11 +77,19 @@ base::JsonObject read_versioned_file(const fs::path& path) {
 base::Result<> check_format_version(const fs::path& file, const base::JsonObject& content,
                                     std::int64_t supported, std::string_view member) {
     const base::Json* version = base::value_at(content, member);
-    if (!version || (version->is_int64() && version->get_int64() <= supported)) return {};
+    if (!version || (version->is_int64() && version->get_int64() == supported)) return {};
+
+    if (version->is_int64() && version->get_int64() < supported) {
+        return base::Error(
+            base::ErrorCategory::not_supported,
+            fmt::format("{} was written by an earlier build of Riparium (format version {}, this program "
+                        "reads {}). Nothing was changed. Move or delete the folder, or choose another one.",
+                        file.string(), version->get_int64(), supported));
+    }
 
     return base::Error(
         base::ErrorCategory::not_supported,
-        fmt::format("{} was written by a newer Riparium (format version {:.20}, this program reads up to "
+        fmt::format("{} was written by a newer Riparium (format version {:.20}, this program reads "
                     "{}). Nothing was changed. Update Riparium, or choose another folder.",
                     file.string(), base::json_text(*version), supported));
 }
@@ -96,8 +105,10 @@ base::Result<> check_folder_format(const fs::path& folder) {
 
     for (const fs::path& each : folders)
         for (const VersionedFile& file : versioned_files_of(each)) {
-            const auto supported =
-                check_format_version(file.path, read_versioned_file(file.path), file.supported, file.member);
+            const base::JsonObject content = read_versioned_file(file.path);
+            if (file.is_kafka_format && base::number_at(content, file.member) < file.supported) continue;
+
+            const auto supported = check_format_version(file.path, content, file.supported, file.member);
             if (!supported) return supported;
         }
     return {};

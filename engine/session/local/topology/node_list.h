@@ -23,7 +23,7 @@ struct NodeList {
     std::string cluster_id;
     std::vector<Node> nodes;                                  ///< brokers, then controllers
     std::map<std::string, std::string, std::less<>> settings; ///< The static configuration of all nodes.
-    std::optional<api::ClusterLayout> layout;                 ///< Unset in a file from an older version.
+    std::optional<api::ClusterLayout> layout;                 ///< Unset if the stored one is invalid.
     std::optional<api::ClusterLayout> document;               ///< The document or preset at that time.
     std::string document_file;                                ///< An absolute path; empty without a document.
     std::set<std::string> document_keys;                      ///< The keys that the document named.

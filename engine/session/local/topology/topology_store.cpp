@@ -88,7 +88,7 @@ bool TopologyStore::was_edited_since_load() const {
 Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeList& left) const {
     const bool same_name = left.cluster == configured_layout_.name;
     const std::string document = absolute_name(document_);
-    // A file from an older version does not record the layout.
+    // A damaged layout leaves only the name to compare.
     if (same_name && (document.empty() || !left.layout)) return {};
     if (!document.empty()) {
         const fs::path owner = left.document_file;
