@@ -53,7 +53,6 @@ struct Invocation {
     std::string command_name; ///< "az cut"
     std::vector<std::string> arguments;
     std::vector<std::pair<std::string_view, std::string>> options; ///< Keyed by the name in the table.
-    bool uses_alias = false; ///< The command was typed with another spelling (aliases.h).
 
     bool has(std::string_view option) const;
     bool wants_json() const { return value("--output") == "json"; }

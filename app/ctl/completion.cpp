@@ -231,8 +231,8 @@ int complete(const std::vector<std::string>& words) {
         return print(candidates.text());
     }
     const bool in_command = std::ranges::count(before, "--") > 0;
-    const auto [option, implied_value] = resolve_option(*call.command, before.back());
-    if (!in_command && option && !option->value.empty() && implied_value.empty()) {
+    const Option* option = resolve_option(*call.command, before.back());
+    if (!in_command && option && !option->value.empty()) {
         add_values(call, option->value, candidates);
         return print(candidates.text());
     }

@@ -102,16 +102,14 @@ std::string unknown_command(const std::vector<std::string>& words) {
 
 std::string unknown_option(const Invocation& call, const std::string& name) {
     const Command& command = *call.command;
-    const Option* global = resolve_option(global_options(), name).option;
+    const Option* global = resolve_option(global_options(), name);
     if (command.target == Command::Target::local_cluster && global && global->name != "--output" &&
         global->name != "--yes")
         return fmt::format("{} works only on a local cluster. Use --data-dir DIR instead of {}.",
                            call.command_name, name);
     // For a misspelled alias, suggest the documented spelling.
-    const auto [option, value] =
-        resolve_option(command, base::closest_spelling(name, option_spellings(command)));
-    const std::string meant =
-        option ? fmt::format("{}{}{}", option->name, value.empty() ? "" : " ", value) : "";
+    const Option* option = resolve_option(command, base::closest_spelling(name, option_spellings(command)));
+    const std::string_view meant = option ? option->name : std::string_view();
     return fmt::format("{}: unknown option {}.{}", call.command_name, name, suggestion(meant));
 }
 
@@ -189,7 +187,7 @@ private:
     std::size_t short_options(const std::string& word, const std::string* next) {
         for (std::size_t at = 1; at < word.size(); ++at) {
             const std::string name{'-', word[at]};
-            const Option* option = resolve_option(command_, name).option;
+            const Option* option = resolve_option(command_, name);
             if (at + 1 == word.size()) return add_option(name, std::nullopt, next);
             if (option && !option->value.empty())
                 return add_option(name, word.substr(at + (word[at + 1] == '=' ? 2 : 1)), next);
@@ -200,7 +198,7 @@ private:
 
     std::size_t add_option(const std::string& name, const std::optional<std::string>& attached,
                            const std::string* next) {
-        const auto [option, implied_value] = resolve_option(command_, name);
+        const Option* option = resolve_option(command_, name);
         if (!option) return reject(unknown_option(result_.call, name));
         if (option->name == "--help") {
             result_.help = true;
@@ -208,11 +206,11 @@ private:
         }
         if (!option->repeatable && result_.call.has(option->name))
             return reject(fmt::format("{} is given twice.", name));
-        const bool takes_value = !option->value.empty() && implied_value.empty();
+        const bool takes_value = !option->value.empty();
         if (!takes_value && attached) return reject(fmt::format("{} takes no value.", name));
         if (takes_value && !attached && !next)
             return reject(fmt::format("{} requires a value: {}.", name, option->value));
-        std::string value = !takes_value ? std::string(implied_value) : attached ? *attached : *next;
+        std::string value = !takes_value ? std::string() : attached ? *attached : *next;
         const auto choices = alternatives(option->value);
         if (choices.size() > 1 && std::ranges::find(choices, value) == choices.end())
             fail(fmt::format("{} must be one of {}.", name, fmt::join(choices, ", ")));
@@ -291,8 +289,8 @@ std::vector<std::string> Invocation::values(std::string_view option) const {
 std::size_t count_global_option_words(const std::vector<std::string>& words) {
     std::size_t at = 0;
     while (at < words.size() && words[at].starts_with("-") && words[at] != "--") {
-        const auto [option, implied_value] = resolve_option(global_options(), words[at]);
-        at += option && !option->value.empty() && implied_value.empty() ? 2 : 1;
+        const Option* option = resolve_option(global_options(), words[at]);
+        at += option && !option->value.empty() ? 2 : 1;
     }
     return std::min(at, words.size());
 }
@@ -302,7 +300,6 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
     const std::size_t begin = count_global_option_words(words);
     const std::vector<std::string> typed(words.begin() + static_cast<std::ptrdiff_t>(begin), words.end());
     std::vector<std::string> own = resolve_command_alias(typed);
-    parsed.call.uses_alias = own != typed;
     std::vector<std::string> others(words.begin(), words.begin() + static_cast<std::ptrdiff_t>(begin));
     const auto is_help_flag = [](const std::string& word) { return word == "--help" || word == "-h"; };
     if (own.empty()) {

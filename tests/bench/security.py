@@ -102,7 +102,7 @@ def against_kafka(ready, records):
         sys.exit(reason)
     nodes = [subprocess.Popen(['java', '-Xmx1g', '-cp', f'{apache_kafka.JARS}/*', 'kafka.Kafka', file], stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL, preexec_fn=die_with_parent)
-             for file in ctl_output(ready['data_dir'], 'graduate').split('\n') if file.endswith('.properties')]
+             for file in ctl_output(ready['data_dir'], 'export-kafka').split('\n') if file.endswith('.properties')]
     until(lambda: kcat(ready, 'tls', '-Cc1').returncode == 0, 'Apache Kafka')
     pids = [node.pid for node in nodes]
     medians = compare({'Apache Kafka, plaintext': (pids, ready, 'plaintext'), 'Apache Kafka, TLS': (pids, ready, 'tls')}, records)

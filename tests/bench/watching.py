@@ -22,7 +22,7 @@ def turn(server, records, batch, capturing):
     ctl_output(folder, 'topic', 'create', 'bench:6')
     with contextlib.ExitStack() as stack:
         if capturing:  # Everything is captured, but the filter prints almost nothing.
-            capture = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'wire', '--follow', '--replicas', '--api', 'EndTxn'],
+            capture = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'capture', '--follow', '--include-inter-broker', '--api', 'EndTxn'],
                                                            stderr=subprocess.PIPE))
             stack.callback(capture.kill)
             capture.stderr.readline()

@@ -156,12 +156,10 @@ int config_set(const Invocation& call) {
     api::AlterConfig command{target->owner, {}};
     for (const std::string& text : target->rest) {
         const auto equals = text.find('=');
-        // Only the old spelling, `config roll KEY`, accepts a key without a value. It resets the key.
-        if (equals == 0 || (equals == std::string::npos && !call.uses_alias))
+        if (equals == 0 || equals == std::string::npos)
             return usage_error(
                 fmt::format("config set requires KEY=VALUE, e.g. retention.ms=3600000, not {}.", text));
-        command.changes[text.substr(0, equals)] =
-            equals == std::string::npos ? std::nullopt : std::optional(text.substr(equals + 1));
+        command.changes[text.substr(0, equals)] = text.substr(equals + 1);
     }
     if (command.changes.empty())
         return usage_error("config set requires KEY=VALUE, e.g. retention.ms=3600000.");

@@ -100,7 +100,7 @@ class Control(unittest.TestCase):
             client.create_topics([NewTopic('orders', 6, replication_factor=3)])['orders'].result(30)
 
             def partition():
-                rows = json.loads(ctl(self.folder, 'status', '--json', '--partitions')[1])['partition_details']
+                rows = json.loads(ctl(self.folder, 'status', '-o', 'json', '--partitions')[1])['partition_details']
                 return next(row for row in rows if row['partition'] == 0)
 
             def replica_counts():

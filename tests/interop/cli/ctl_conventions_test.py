@@ -16,45 +16,15 @@ from harness.waiting import attempts
 
 TIMEOUT = 120
 OTHER_UID = 65534
-OLD_COMMANDS = {'graduate': 'export-kafka', 'account': 'aws serve', 'network only': 'firewall set', 'network open': 'firewall clear',
-                'config roll': 'config set', 'rule add': 'fault-rule add', 'rule list': 'fault-rule list', 'wire': 'capture',
-                'rule remove': 'fault-rule remove', 'elect': 'elect-leaders', 'broker storage': 'broker resize',
-                'transaction hanging': 'transaction find-hanging', 'transaction release': 'transaction abort-hanging'}
-OLD_OPTIONS = {'topic create': '--bootstrap=a:1 --replicas=1', 'topic alter': '--unset=a', 'group reset': '--to-time=1 --json',
-               'consume': '--count=1 --committed', 'workload': '--for=1s', 'quota set': '--client=a', 'capture': '--replicas',
-               'serve': '--in-cluster=tls --loops=1', 'aws serve': '--known-credentials --any-credentials --enforce --slow',
-               'certificate import': '--authority=a', 'alarm add': '--quiet'}
 
 
 class Spellings(CtlTest):
-    def test_old_commands_are_aliases_of_the_new_ones(self):
-        for old, new in OLD_COMMANDS.items():
-            self.assertTrue(self.ctl(old, '--help').stdout.startswith(f'Usage: ripariumctl {new}'), old)
-
     def test_the_overview_fits_on_one_screen_and_leads_to_every_command(self):
         overview = self.ctl('--help').stdout
         self.assertLessEqual(overview.count('\n'), 32)
         for command, first in re.findall(r'(?m)^  (([a-z-]+)(?: [a-z-]+)?)', self.ctl('help all').stdout):
             self.assertRegex(overview, rf' {first}[,\n]')
             self.assertIn(command, self.ctl(f'{first} --help').stdout)
-
-    def test_old_options_are_accepted(self):
-        for command, options in OLD_OPTIONS.items():
-            # The parser stops at the first error, so reaching the last option shows that the others were accepted.
-            self.assertIn('unknown option --the-end', self.ctl(f'{command} {options} --the-end', code=2).stderr)
-
-    def test_old_spellings_are_not_in_the_help_the_completion_or_the_man_page(self):
-        page = self.ctl('man-page').stdout.replace('\\-', '-')
-        overview = self.ctl('help all').stdout
-        for old in OLD_COMMANDS:
-            self.assertNotRegex(page + overview, rf'(?m)(^\.SS|^ |ripariumctl) {old}(?![\w-])')
-            *first, last = old.split()
-            self.assertNotIn(last, re.findall(r'(?m)^\S+', self.ctl('__complete', *first, '').stdout))
-        for command, options in OLD_OPTIONS.items():
-            shown = self.ctl(f'help {command}').stdout + self.ctl(f'__complete {command} --').stdout
-            shown += re.search(rf'(?s)\.SS {command} .*?(?=\n\.S)', page)[0]
-            for option in options.split():
-                self.assertNotRegex(shown, option.split('=')[0] + r'(?![\w-])')
 
     def test_every_command_has_an_example_whose_options_exist(self):
         sections = self.ctl('man-page').stdout.replace('\\-', '-').split('\n.SS ')[1:]
@@ -71,17 +41,16 @@ class Spellings(CtlTest):
         self.assertRegex(self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*-b, --bootstrap-server')
 
     def test_usage_errors_name_the_right_spelling(self):
-        for line, message in (('topic ls --jsn', 'Did you mean --output json?'), ('topic ls -o yaml', 'one of text, json'),
+        for line, message in (('topic ls --outpt', 'Did you mean --output?'), ('topic ls -o yaml', 'one of text, json'),
                               ('stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
                               ('config set --rolling a=b -b a:1', 'cannot be used together'),
                               ('config set --rolling topic t a=b', 'whole cluster'), ('export-kafka', 'requires --data-dir')):
             self.assertIn(message, self.ctl(line, code=2).stderr)
 
-    def test_only_config_roll_and_unset_accept_a_key_without_a_value(self):
+    def test_only_config_unset_accepts_a_key_without_a_value(self):
         self.assertIn('requires KEY=VALUE', self.ctl('config set --rolling log.retention.hours 720', code=2).stderr)
-        for command in ('config roll', 'config unset --rolling'):
-            # The cluster is selected after the arguments have been accepted.
-            self.assertIn('cannot be used together', self.ctl(f'{command} log.retention.hours -b a:1', code=2).stderr)
+        # The cluster is selected after the arguments have been accepted.
+        self.assertIn('cannot be used together', self.ctl('config unset --rolling log.retention.hours -b a:1', code=2).stderr)
 
 
 class Selection(CtlTest):
@@ -240,7 +209,7 @@ class OnOneCluster(CtlTest):
             self.assertEqual((done.stdout, done.stderr), ('', 'Created topic short.\n'))
             topic = self.json(f'topic describe short {where}')[0]
             self.assertEqual((topic['partitions'], topic['replicas'], topic['config']), (4, 2, {'retention.ms': '60000'}))
-            self.assertEqual(self.ctl(f'topic ls -ojson {where}').stdout, self.ctl('topic list --json').stdout)
+            self.assertEqual(self.ctl(f'topic ls -ojson {where}').stdout, self.ctl('topic list -o json').stdout)
             self.assertEqual(self.ctl(f'produce short -p 3 -K : -H a=b {where}', stdin='k:v\nk:w\n').stderr, 'Produced 2 records to short.\n')
             record = self.json(f'consume short -n 1 {where}')
             self.assertEqual((record['partition'], record['key'], record['value']), (3, 'k', 'v'))

@@ -20,7 +20,7 @@ class Ctl(unittest.TestCase):
 
     def ctl(self, *args, stdin=b'', code=0, where=('--data-dir',)):
         """Runs ripariumctl and returns its stdout, or its stderr if `code` is not 0."""
-        target = () if not where else ('--data-dir', self.data_dir) if where == ('--data-dir',) else ('--bootstrap', self.server.bootstrap)
+        target = () if not where else ('--data-dir', self.data_dir) if where == ('--data-dir',) else ('--bootstrap-server', self.server.bootstrap)
         environment = {key: value for key, value in os.environ.items() if not key.startswith(('KAFKA_', 'RIPARIUM_D'))}
         output = ripariumctl(*args, *target, code=code, stdin=stdin, env=environment)
         return output.decode() if code else output
@@ -35,15 +35,15 @@ class Ctl(unittest.TestCase):
         return name
 
     def test_topics_are_created_described_altered_and_deleted(self):
-        for where in (('--data-dir',), ('--bootstrap',)):
-            self.ctl('topic', 'create', 'one:6', 'two', '--partitions', '2', '--replicas', '2',
+        for where in (('--data-dir',), ('--bootstrap-server',)):
+            self.ctl('topic', 'create', 'one:6', 'two', '--partitions', '2', '--replication-factor', '2',
                      '--config', 'retention.ms=3600000', where=where)
-            response = {topic['name']: topic for topic in json.loads(self.text('topic', 'list', '--json', where=where))}
+            response = {topic['name']: topic for topic in json.loads(self.text('topic', 'list', '-o', 'json', where=where))}
             self.assertEqual([(response[name]['partitions'], response[name]['replicas']) for name in ('one', 'two')], [(2, 2)] * 2)
             self.assertRegex(self.text('topic', 'list', where=where), r'TOPIC +PARTITIONS +REPLICAS +STATE\n(.*\n)*one +2 +2 +healthy\n')
             self.assertEqual(self.text('topic', 'list', '--names').split(), sorted(response))
-            self.ctl('topic', 'alter', 'two', '--partitions', '4', '--unset', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
-            two = json.loads(self.text('topic', 'describe', 'two', '--json', where=where))[0]
+            self.ctl('topic', 'alter', 'two', '--partitions', '4', '--delete-config', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
+            two = json.loads(self.text('topic', 'describe', 'two', '-o', 'json', where=where))[0]
             self.assertEqual((len(two['partition_details']), two['config']), (4, {'cleanup.policy': 'compact'}))
             self.ctl('topic', 'delete', 'one', 'two', where=where)
             self.assertNotIn('one', self.text('topic', 'list', '--names').split())
@@ -61,7 +61,7 @@ class Ctl(unittest.TestCase):
                 (['topic', 'describe', 'nobody'], 1, "Run 'ripariumctl topic list' to see the topics."),
                 (['topic', 'create', name], 1, name),
                 (['topic', 'create', 'x:0'], 2, 'orders:6:3'),
-                (['topic', 'create', 'wide', '--replicas', '9'], 1, '9'),
+                (['topic', 'create', 'wide', '--replication-factor', '9'], 1, '9'),
                 (['topic', 'alter', name, '--partitions', '1'], 1, name),
                 (['topic', 'alter', name], 2, 'requires --partitions'),
                 (['topic', 'alter', name, '--config', 'no.such=1'], 1, 'no.such'),
@@ -79,7 +79,7 @@ class Ctl(unittest.TestCase):
         self.ctl('topic', 'delete', 'nobody', '--if-exists')
 
     def test_an_unreachable_address_fails_quickly(self):
-        error = self.ctl('topic', 'list', '--bootstrap', '127.0.0.1:1', code=1, where=())
+        error = self.ctl('topic', 'list', '--bootstrap-server', '127.0.0.1:1', code=1, where=())
         self.assertRegex(error, r'failed at the TCP step.*127\.0\.0\.1:1')
 
     def test_settings_of_topics_brokers_and_the_cluster(self):
@@ -88,11 +88,11 @@ class Ctl(unittest.TestCase):
                                      (['cluster'], 'log.retention.ms', '7200000')):
             with self.subTest(resource):
                 self.ctl('config', 'set', *resource, f'{key}={value}')
-                response = json.loads(self.text('config', 'describe', *resource, '--json'))
+                response = json.loads(self.text('config', 'describe', *resource, '-o', 'json'))
                 self.assertIn((key, value), [(item['name'], item['value']) for item in response])
                 self.assertRegex(self.text('config', 'describe', *resource, key), rf'(?m)^{key} +{value} ')
                 self.ctl('config', 'unset', *resource, key)
-                response = json.loads(self.text('config', 'describe', *resource, '--json'))
+                response = json.loads(self.text('config', 'describe', *resource, '-o', 'json'))
                 self.assertNotIn(key, [item['name'] for item in response])
         self.assertIn('max.message.bytes', self.text('config', 'describe', 'topic', name, '--all'))
         self.assertIn('has no setting nonsense', self.ctl('config', 'describe', 'topic', name, 'nonsense', code=1))
@@ -109,7 +109,7 @@ class Ctl(unittest.TestCase):
     def test_keys_are_partitioned_as_in_other_clients(self):
         name = self.topic('--partitions', '6')
         self.ctl('produce', name, '--key-separator', ':', stdin=b''.join(b'%d:x\n' % key for key in range(50)))
-        response = [json.loads(line) for line in self.text('consume', name, '--json').splitlines()]
+        response = [json.loads(line) for line in self.text('consume', name, '-o', 'json').splitlines()]
         for record in response:
             self.assertEqual(record['partition'], clients.kafka.partitioner.default.murmur2(record['key'].encode()) % 2**31 % 6)
         self.assertEqual(len(response), 50)
@@ -124,10 +124,10 @@ class Ctl(unittest.TestCase):
         copy = name + '-copy'
         self.ctl('topic', 'create', copy)
         self.addCleanup(self.ctl, 'topic', 'delete', copy)
-        lines = self.ctl('consume', name, '--json')
+        lines = self.ctl('consume', name, '-o', 'json')
         self.ctl('produce', copy, '--json', stdin=lines)
         original, copied = ([{**json.loads(line), 'topic': ''} for line in text.splitlines()]
-                            for text in (lines, self.ctl('consume', copy, '--json')))
+                            for text in (lines, self.ctl('consume', copy, '-o', 'json')))
         self.assertEqual(copied, original)
 
     def test_a_large_file_arrives_whole_and_in_order(self):
@@ -149,8 +149,8 @@ class Ctl(unittest.TestCase):
         name = self.topic()
         for number in range(10):
             self.ctl('produce', name, '--json', stdin=json.dumps({'value': f'{number}', 'timestamp': 1000 + number}).encode())
-        for args, values in (([], '0123456789'), (['--count', '3'], '012'), (['--offset', '7'], '789'), (['--tail', '2'], '89'),
-                             (['--since', '1005'], '56789'), (['--since', '1005', '--count', '1'], '5'),
+        for args, values in (([], '0123456789'), (['--max-messages', '3'], '012'), (['--offset', '7'], '789'), (['--tail', '2'], '89'),
+                             (['--since', '1005'], '56789'), (['--since', '1005', '--max-messages', '1'], '5'),
                              (['--grep', '4'], '4'), (['--tail', '0'], ''), (['--since', '1min'], '')):
             with self.subTest(args):
                 self.assertEqual(self.text('consume', name, '--format', '%s', *args), values)
@@ -169,14 +169,14 @@ class Ctl(unittest.TestCase):
         self.addCleanup(self.ctl, 'topic', 'delete', packed)
         self.ctl('produce', packed, '--whole', '--key', '\x01', stdin=b'\x81\xa1n\x05')
         self.assertEqual(self.text('consume', packed, '--key-format', 'int8', '--value-format', 'msgpack', '--format', '%k %s'), '1 {"n":5}')
-        self.assertEqual(json.loads(self.text('consume', packed, '--json', '--value-format', 'auto'))['value'], {'n': 5})
+        self.assertEqual(json.loads(self.text('consume', packed, '-o', 'json', '--value-format', 'auto'))['value'], {'n': 5})
         self.assertIn('no int32, it has the wrong size', self.ctl('consume', packed, '--value-format', 'uuid', '--key-format', 'int32', code=1))
         self.assertIn('needs a schema', self.ctl('consume', packed, '--value-format', 'avro', code=2))
 
     def test_follow_continues_after_the_existing_records(self):
         name = self.topic('--partitions', '2')
         self.ctl('produce', name, stdin=b'old\n')
-        follower = subprocess.Popen([CTL, 'consume', name, '--follow', '--from-beginning', '--count', '4', '--data-dir', self.data_dir],
+        follower = subprocess.Popen([CTL, 'consume', name, '--follow', '--from-beginning', '--max-messages', '4', '--data-dir', self.data_dir],
                                     stdout=subprocess.PIPE)
         self.addCleanup(follower.stdout.close)
         self.assertEqual(follower.stdout.readline(), b'old\n')
@@ -188,7 +188,7 @@ class Ctl(unittest.TestCase):
     def test_follow_reads_partitions_that_are_added_meanwhile(self):
         name = self.topic('--partitions', '1')
         self.ctl('produce', name, stdin=b'old\n')
-        follow = ['timeout', '60', CTL, 'consume', name, '--follow', '--count', '2', '--data-dir', self.data_dir]
+        follow = ['timeout', '60', CTL, 'consume', name, '--follow', '--max-messages', '2', '--data-dir', self.data_dir]
         followers = [self.enterContext(subprocess.Popen(follow + args, stdout=subprocess.PIPE))
                      for args in (['--from-beginning'], ['--group', 'growing'])]
         self.assertEqual([item.stdout.readline() for item in followers], [b'old\n'] * 2)

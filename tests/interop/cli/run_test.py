@@ -58,7 +58,7 @@ class Run(unittest.TestCase):
         until_equal(self.leftovers, [], within)
 
     def test_the_command_finds_the_cluster_with_its_topics(self):
-        script = 'echo $KAFKA_BOOTSTRAP_SERVERS; $CTL topic list --json; $CTL status --json'
+        script = 'echo $KAFKA_BOOTSTRAP_SERVERS; $CTL topic list -o json; $CTL status -o json'
         code, out, error = self.run_to_end('--topic', 'orders:6', '--topic', 'payments:2:1', '--', 'sh', '-c', script)
         self.assertEqual((code, error), (0, ''))
         bootstrap, topics, status = out.splitlines()
@@ -69,7 +69,7 @@ class Run(unittest.TestCase):
         self.assert_nothing_is_left()
 
     def test_the_command_can_inject_faults(self):
-        script = '$CTL az cut b && $CTL status --json'
+        script = '$CTL az cut b && $CTL status -o json'
         code, out, error = self.run_to_end('--', 'sh', '-c', script)
         self.assertEqual(code, 0, error)
         self.assertEqual([fault['kind'] for fault in json.loads(out)['faults']], ['az_cut'])
@@ -175,8 +175,8 @@ class Run(unittest.TestCase):
             'version': 1, 'name': 'shop', 'broker_config': {'num.partitions': '4'}, 'addresses': '127.77.0.0/16',
             'azs': [{'name': 'a', 'brokers': [{'id': 7, 'storage_gib': 10}]}]}))
         before = document.read_text()
-        script = '$CTL topic create t && $CTL topic list --json && echo $KAFKA_BOOTSTRAP_SERVERS'
-        code, out, error = self.run_to_end('--document', str(document), '--config', 'num.partitions=5', '--', 'sh', '-c', script)
+        script = '$CTL topic create t && $CTL topic list -o json && echo $KAFKA_BOOTSTRAP_SERVERS'
+        code, out, error = self.run_to_end('--file', str(document), '--config', 'num.partitions=5', '--', 'sh', '-c', script)
         self.assertEqual(code, 0, error)
         topics, bootstrap = out.splitlines()
         self.assertEqual(json.loads(topics)[0]['partitions'], 5)
@@ -189,7 +189,7 @@ class Run(unittest.TestCase):
                                     (['--topic', 'a b'], 1, 'topic a b'),
                                     (['--preset', 'nine'], 2, '--preset must be one of'),
                                     (['--config', 'nonsense'], 2, 'num.partitions=6'),
-                                    (['--document', 'no-such-file'], 2, 'no-such-file')):
+                                    (['--file', 'no-such-file'], 2, 'no-such-file')):
             with self.subTest(args):
                 exit_code, out, error = self.run_to_end(*args, '--', 'echo', 'ran')
                 self.assertEqual((exit_code, out), (code, ''), error)

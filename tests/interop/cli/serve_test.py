@@ -176,7 +176,7 @@ class Serve(unittest.TestCase):
             self.assertEqual(clients.Confluent.consume(running, 'full', 100), RECORDS)
 
     def test_wrong_arguments_fail_and_help_and_version_succeed(self):
-        for arguments in (['serve', '--preset', 'nine'], ['serve', '--loops', 'x'], ['serve', '--nonsense'], ['nonsense']):
+        for arguments in (['serve', '--preset', 'nine'], ['serve', '--threads', 'x'], ['serve', '--nonsense'], ['nonsense']):
             done = subprocess.run([CTL, *arguments], capture_output=True, timeout=60, check=False)
             self.assertNotEqual(done.returncode, 0, arguments)
             self.assertTrue(done.stderr, arguments)
@@ -186,7 +186,7 @@ class Serve(unittest.TestCase):
 
     def test_the_number_of_event_loops_is_configurable(self):
         for loops in ('1', '3'):
-            with Server('--preset', 'ha', '--loops', loops) as running:
+            with Server('--preset', 'ha', '--threads', loops) as running:
                 clients.create_topic(running, 'loops', 3)
                 clients.Confluent.produce(running, 'loops', RECORDS, partition=2)
                 names = {pathlib.Path(f'/proc/{running.pid}/task/{task}/comm').read_text().strip()

@@ -38,7 +38,7 @@ class ExternalCluster(ClientCommands, unittest.TestCase):
                                       stdout=subprocess.PIPE)
         self.addCleanup(consumer.kill)
         self.assertEqual([consumer.stdout.readline() for _ in range(10)], [b'x\n'] * 10)
-        group = json.loads(self.ctl('group', 'describe', 'newer', '--json'))[0]
+        group = json.loads(self.ctl('group', 'describe', 'newer', '-o', 'json'))[0]
         self.assertEqual([(item['topic'], item['member']) for item in group['partitions']], [('stream', group['members'][0]['id'])])
         self.assertIn('consumer', self.ctl('group', 'list'))
         consumer.terminate()

@@ -21,7 +21,7 @@ def create_topic(connection, name):
 class BusyMachine(unittest.TestCase):
     def test_a_suspended_process_has_no_election_and_fences_no_broker(self):
         for loops in '1', '3':
-            with self.subTest(loops=loops), cluster(*TLS, '--loops', loops) as (server, folder):
+            with self.subTest(loops=loops), cluster(*TLS, '--threads', loops) as (server, folder):
                 before = disruptions(folder)
                 for seconds in 0.4, 1.5:
                     suspend(server, seconds)
@@ -62,7 +62,7 @@ class BusyMachine(unittest.TestCase):
 
     def test_an_unfinished_rolling_restart_is_shown_and_access_counts_as_open_until_it_ends(self):
         query = ('acl', 'test', '--principal', 'User:bob', '--operation', 'read', '--topic', 'orders')
-        deny = ('config', 'roll', 'allow.everyone.if.no.acl.found=false')
+        deny = ('config', 'set', '--rolling', 'allow.everyone.if.no.acl.found=false')
         # With TLS between nodes, ripariumctl connects as the owner and keeps its access.
         with cluster(*TLS) as (server, folder), concurrent.futures.ThreadPoolExecutor() as pool:
             self.assertEqual(ctl(folder, 'topic', 'create', 'orders:1:3')[0], 0)

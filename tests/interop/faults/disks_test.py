@@ -67,7 +67,7 @@ class Disks(unittest.TestCase):
         (folder / 'seed.jsonl').write_text('1\n')
         (folder / 'shop.yaml').write_text('name: shop\npreset: ha\ntopics: [{name: orders, partitions: 1, seed: seed.jsonl}]\n'
                                           'acls: [{principal: "User:admin", topic: orders, operations: [all]}]\n')
-        server = Server(folder / 'shop.yaml', '--loops', '6', environment=environment)
+        server = Server(folder / 'shop.yaml', '--threads', '6', environment=environment)
         fcntl.flock(lock, fcntl.LOCK_EX)
 
         def release_once_the_start_waits():
@@ -82,7 +82,7 @@ class Disks(unittest.TestCase):
     def test_a_broker_with_its_own_event_loop_is_fenced_when_a_write_hangs(self):
         folder, lock, environment = self.hanging_disk('strstr(path, "/broker-2/")')
         data = str(folder / 'data')
-        with Server('--preset', 'ha', '--data-dir', data, '--loops', '6', environment=environment) as running:
+        with Server('--preset', 'ha', '--data-dir', data, '--threads', '6', environment=environment) as running:
             fault_harness.create(running, TOPIC, PARTITIONS, 3)
             load = fault_harness.Load(running.bootstrap, TOPIC, PARTITIONS)
             load.start()

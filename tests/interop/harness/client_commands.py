@@ -42,11 +42,11 @@ class ClientCommands:
         self.ctl('group', 'delete', 'readers')
         self.assertIn('There is no group readers', self.ctl('group', 'describe', 'readers', code=1))
         self.ctl('group', 'reset', 'fresh', '--topic', 'read', '--to-offset', '4')
-        self.assertEqual(json.loads(self.ctl('group', 'describe', 'fresh', '--json'))[0]['lag'], 6)
+        self.assertEqual(json.loads(self.ctl('group', 'describe', 'fresh', '-o', 'json'))[0]['lag'], 6)
 
     def test_a_group_resumes_from_its_committed_offsets(self):
         self.create_filled_topic('jobs')
-        for args, records in ((['--count', '4'], 4), ([], 6), ([], 0)):
+        for args, records in ((['--max-messages', '4'], 4), ([], 6), ([], 0)):
             self.assertEqual(self.ctl('consume', 'jobs', '--group', 'nightly', *args), 'x\n' * records)
         self.ctl('produce', 'jobs', stdin='new\n')
         self.assertRegex(self.ctl('group', 'list'), r'(?m)^nightly +Empty .* 1$')
@@ -56,14 +56,14 @@ class ClientCommands:
 
     def test_a_reader_of_committed_records_waits_for_offsets_in_a_transaction(self):
         self.create_filled_topic('pending')
-        self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-time', '1960-01-01')
+        self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-datetime', '1960-01-01')
         kafka, where = clients.confluent_kafka, {'bootstrap.servers': self.server.bootstrap}
         producer = kafka.Producer({**where, 'transactional.id': 'patient'})
         producer.init_transactions(60)
         producer.begin_transaction()
         group = kafka.Consumer({**where, 'group.id': 'patient'}).consumer_group_metadata()
         producer.send_offsets_to_transaction([kafka.TopicPartition('pending', 0, 8)], group, 60)
-        with subprocess.Popen([CTL, 'consume', 'pending', '--group', 'patient', '--committed'], env=self.environment(),
+        with subprocess.Popen([CTL, 'consume', 'pending', '--group', 'patient', '--read-committed'], env=self.environment(),
                               stdout=subprocess.PIPE, text=True) as reader:
             until(lambda: reader.poll() is not None or 'Stable' in self.ctl('group', 'describe', 'patient'), 'the reader has joined')
             producer.commit_transaction(60)
@@ -76,36 +76,36 @@ class ClientCommands:
         for reader in readers:
             self.addCleanup(reader.stdout.close)
             self.addCleanup(reader.kill)
-        until(lambda: 'team' in self.ctl('group', 'list', '--json'), 'the group exists')
-        until_equal(lambda: len({item['member'] for item in json.loads(self.ctl('group', 'describe', 'team', '--json'))[0]['partitions']} - {None}), 2)
+        until(lambda: 'team' in self.ctl('group', 'list', '-o', 'json'), 'the group exists')
+        until_equal(lambda: len({item['member'] for item in json.loads(self.ctl('group', 'describe', 'team', '-o', 'json'))[0]['partitions']} - {None}), 2)
         for partition in ('0', '1'):
             self.ctl('produce', 'shared', '--partition', partition, stdin=f'to {partition}\n')
         self.assertEqual(sorted(reader.stdout.readline() for reader in readers), ['to 0\n', 'to 1\n'])
         for reader in readers:
             reader.send_signal(signal.SIGINT)
             self.assertEqual(reader.wait(60), 0)
-        self.assertEqual(json.loads(self.ctl('group', 'describe', 'team', '--json'))[0]['lag'], 0)
+        self.assertEqual(json.loads(self.ctl('group', 'describe', 'team', '-o', 'json'))[0]['lag'], 0)
 
     def reset(self, group):
         shown = self.ctl('group', 'reset', group, '--to-latest', '--dry-run')
         self.assertTrue(re.search(r'(?m)^read +0 +3 +10$', shown), shown)
         before = 3
         for args, after in ((['--to-latest'], 10), (['--to-earliest'], 0), (['--to-offset', '6'], 6), (['--shift-by', '-2'], 4),
-                            (['--shift-by', '-99'], 0), (['--to-time', '1005'], 5), (['--to-time', '1min'], 10),
+                            (['--shift-by', '-99'], 0), (['--to-datetime', '1005'], 5), (['--to-datetime', '1min'], 10),
                             (['--to-offset', '99', '--topic', 'read'], 10)):
-            response = json.loads(self.ctl('group', 'reset', group, *args, '--json'))
+            response = json.loads(self.ctl('group', 'reset', group, *args, '-o', 'json'))
             self.assertEqual(response, [{'topic': 'read', 'partition': 0, 'before': before, 'after': after}], args)
             before = after
         self.assertIn('requires exactly one of', self.ctl('group', 'reset', group, code=2))
 
     def test_quotas_are_set_listed_and_removed(self):
         self.assertIn('There are no quotas', self.ctl('quota', 'list'))
-        self.ctl('quota', 'set', '--client', 'billing', '--user', '', 'producer_byte_rate=10MB/s', 'consumer_byte_rate=5000')
+        self.ctl('quota', 'set', '--client-id', 'billing', '--user', '', 'producer_byte_rate=10MB/s', 'consumer_byte_rate=5000')
         self.assertRegex(self.ctl('quota', 'list'), r'(?m)^all other users, client billing  producer_byte_rate +10000000$')
-        self.ctl('quota', 'unset', '--client', 'billing', '--user', '', 'producer_byte_rate')
-        self.assertEqual(json.loads(self.ctl('quota', 'list', '--json')),
+        self.ctl('quota', 'unset', '--client-id', 'billing', '--user', '', 'producer_byte_rate')
+        self.assertEqual(json.loads(self.ctl('quota', 'list', '-o', 'json')),
                          [{'entity': {'client-id': 'billing', 'user': None}, 'limits': {'consumer_byte_rate': 5000}}])
-        self.ctl('quota', 'unset', '--client', 'billing', '--user', '', 'consumer_byte_rate')
+        self.ctl('quota', 'unset', '--client-id', 'billing', '--user', '', 'consumer_byte_rate')
         self.assertIn('requires an entity', self.ctl('quota', 'set', 'producer_byte_rate=1', code=2))
         self.assertIn('nonsense', self.ctl('quota', 'set', '--user', 'x', 'nonsense=1', code=1))
 
@@ -117,9 +117,9 @@ class ClientCommands:
         producer.produce('paid', b'never')
         self.assertEqual(producer.flush(30), 0)
         self.assertRegex(self.ctl('transaction', 'list', '--open'), r'till +Ongoing +\d+/\d+ +20.* paid-0\n')
-        self.assertEqual(self.ctl('consume', 'paid', '--committed'), '')
-        self.assertEqual(self.ctl('transaction', 'hanging'), 'There are no hanging transactions.\n')  # The coordinator still tracks it.
-        self.assertIn('no hanging transaction in paid-0', self.ctl('transaction', 'release', 'paid', '0', code=1))
+        self.assertEqual(self.ctl('consume', 'paid', '--read-committed'), '')
+        self.assertEqual(self.ctl('transaction', 'find-hanging'), 'There are no hanging transactions.\n')  # The coordinator still tracks it.
+        self.assertIn('no hanging transaction in paid-0', self.ctl('transaction', 'abort-hanging', 'paid', '0', code=1))
         self.ctl('transaction', 'abort', 'till')
         with self.assertRaises(clients.confluent_kafka.KafkaException):
             producer.commit_transaction(30)
@@ -128,7 +128,7 @@ class ClientCommands:
 
     def test_a_workload_reports_its_record_counts(self):
         self.ctl('topic', 'create', 'load:3')
-        response = self.ctl('workload', 'load', '--rate', '200', '--consumers', '2', '--for', '8s', '--json')
+        response = self.ctl('workload', 'load', '--rate', '200', '--consumers', '2', '--duration', '8s', '-o', 'json')
         last = json.loads(response.splitlines()[-1])
         self.assertGreater(last['written'], 1000)
         self.assertGreater(last['read'], 0)

@@ -92,7 +92,7 @@ class Contract:
         self.assertEqual(set(actual) ^ expected, set())
 
     def groups(self, *args):
-        actual = subprocess.run([CTL, 'group', *args, '--json', '--bootstrap', self.server.bootstrap], capture_output=True, check=False)
+        actual = subprocess.run([CTL, 'group', *args, '-o', 'json', '--bootstrap-server', self.server.bootstrap], capture_output=True, check=False)
         return json.loads(actual.stdout) if actual.returncode == 0 else []
 
     def partitions(self, group):

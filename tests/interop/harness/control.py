@@ -11,6 +11,6 @@ def ctl(folder, *args):
 
 
 def status(folder):
-    code, out, error = ctl(folder, 'status', '--json')
+    code, out, error = ctl(folder, 'status', '-o', 'json')
     assert code == 0, error
     return json.loads(out)

@@ -20,7 +20,7 @@ class MskContract:
 
     @classmethod
     def setUpClass(cls):
-        aws.serve(cls, '--known-credentials', '--skip-cooldown')
+        aws.serve(cls, '--enforce-iam', '--skip-cooldown')
         cls.called = set()
 
     def send(self, operation, parameters):

@@ -16,7 +16,7 @@ class WithIam:
 
     @classmethod
     def setUpClass(cls):
-        aws.serve(cls, '--known-credentials')
+        aws.serve(cls, '--enforce-iam')
         cls.arn = cls.account.create('guarded', Provisioned={**cls.provisioned, 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
         cls.brokers, cls.data_dir = cls.account.brokers(cls.arn, 'SaslIam'), cls.account.data_dir('guarded')
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='seen', PartitionCount=1, ReplicationFactor=cls.provisioned['NumberOfBrokerNodes'])

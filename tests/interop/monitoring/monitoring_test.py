@@ -23,7 +23,7 @@ from harness.waiting import until
 
 
 def json_lines(folder, *args):
-    return [json.loads(line) for line in ctl_output(folder, *args, '--json').splitlines()]
+    return [json.loads(line) for line in ctl_output(folder, *args, '-o', 'json').splitlines()]
 
 
 def total(folder, metric, *args):
@@ -59,7 +59,7 @@ class Monitoring(unittest.TestCase):
         return ctl_output(self.data_dir, *args, **more)
 
     def start_capture(self, *args):
-        process = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.data_dir, 'wire', '--follow', '--json', *args],
+        process = self.enterContext(subprocess.Popen([CTL, '--data-dir', self.data_dir, 'capture', '--follow', '-o', 'json', *args],
                                                      stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
         self.addCleanup(process.kill)
         self.assertIn('Capture started', process.stderr.readline())
@@ -96,7 +96,7 @@ class Monitoring(unittest.TestCase):
 
     def test_latency_is_what_the_client_has_waited(self):
         self.ctl('topic', 'create', 'timed:1')
-        self.ctl('rule', 'add', '--api', 'Produce', '--delay', '2s', '--once')
+        self.ctl('fault-rule', 'add', '--api', 'Produce', '--delay', '2s', '--once')
         started = time.monotonic()
         produce(self.connection, batch_of(1, 1), b'timed')
         waited = 1000 * (time.monotonic() - started)
@@ -106,26 +106,26 @@ class Monitoring(unittest.TestCase):
 
     def test_the_removal_of_a_rule_releases_delayed_requests(self):
         self.ctl('topic', 'create', 'held:1')
-        self.ctl('rule', 'add', '--api', 'Produce', '--delay', '10min')
+        self.ctl('fault-rule', 'add', '--api', 'Produce', '--delay', '10min')
         responses = queue.Queue()
         threading.Thread(target=lambda: responses.put(produce(self.connection, batch_of(1, 1), b'held')), daemon=True).start()
-        until(lambda: json_lines(self.data_dir, 'rule', 'list')[0][0]['triggered'], 'it is held')
+        until(lambda: json_lines(self.data_dir, 'fault-rule', 'list')[0][0]['triggered'], 'it is held')
         self.ctl('heal')
         self.assertEqual(responses.get(timeout=TIMEOUT), [0])
 
     def test_a_rule_triggers_on_its_topic_at_the_configured_rate_and_nothing_is_written(self):
         self.ctl('topic', 'create', 'struck:1', 'spared:1')
-        rule = self.ctl('rule', 'add', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
-        self.ctl('rule', 'add', '--api', 'Produce', '--client', 'somebody-else', '--close')
+        rule = self.ctl('fault-rule', 'add', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
+        self.ctl('fault-rule', 'add', '--api', 'Produce', '--client-id', 'somebody-else', '--close')
         batch = batch_of(1, 1)
         self.assertEqual(produce(self.connection, batch, b'spared'), [0])
         self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
         self.assertEqual(len(self.ctl('consume', 'struck').splitlines()), 4)
-        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [(6, 2), (0, 0)])
+        self.assertEqual([(entry['matched'], entry['triggered']) for entry in json_lines(self.data_dir, 'fault-rule', 'list')[0]], [(6, 2), (0, 0)])
         self.assertIn('NOT_ENOUGH_REPLICAS, every 3', self.ctl('status'))
-        self.ctl('rule', 'remove', rule)
+        self.ctl('fault-rule', 'remove', rule)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(3)], [[0]] * 3)
-        self.ctl('rule', 'add', '--api', 'Produce', '--close', '--nth', 2)
+        self.ctl('fault-rule', 'add', '--api', 'Produce', '--close', '--nth', 2)
         self.assertEqual([produce(self.connection, batch, b'struck') for _ in range(2)], [[0], None])
 
     def test_a_real_consumer_handles_every_injected_error(self):
@@ -133,13 +133,13 @@ class Monitoring(unittest.TestCase):
         produce(self.connection, batch_of(1, 1), b'rough')
         for api, error in (('FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'), ('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS'),
                            ('ListOffsets', 'NOT_LEADER_OR_FOLLOWER'), ('Fetch', 'NOT_LEADER_OR_FOLLOWER'), ('OffsetCommit', 'OFFSET_METADATA_TOO_LARGE')):
-            self.ctl('rule', 'add', '--api', api, '--error', error, '--once', '--client', 'rough')
+            self.ctl('fault-rule', 'add', '--api', api, '--error', error, '--once', '--client-id', 'rough')
         consumer = kafka.KafkaConsumer('rough', bootstrap_servers=self.bootstrap, group_id='rough', client_id='rough', auto_offset_reset='earliest',
                                        enable_auto_commit=False, consumer_timeout_ms=1000 * TIMEOUT)
         self.addCleanup(consumer.close)
         self.assertEqual(next(consumer).value, b'x')
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
-        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'rule', 'list')[0]], [1] * 5)
+        self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'fault-rule', 'list')[0]], [1] * 5)
 
     def test_opening_the_metrics_reports_a_port_in_use(self):
         self.addCleanup(self.ctl, 'metrics', 'close')
@@ -173,7 +173,7 @@ class Monitoring(unittest.TestCase):
         self.assertGreater(entry['request']['size'], 100_000)
         self.assertEqual(by_api['AlterUserScramCredentials']['request']['body'], {})
         capture = pathlib.Path(self.data_dir, 'seen.pcap')
-        self.ctl('wire', '--pcap', capture)
+        self.ctl('capture', '--pcap', capture)
         self.assertIn(b'yyyy', capture.read_bytes())
         self.assertNotIn(b'very-secret', capture.read_bytes())
         shop = until(lambda: [c for c in json_lines(self.data_dir, 'clients')[0] if c['client_id'] == 'shop' and c['findings']], 'a finding')
@@ -216,8 +216,8 @@ class Monitoring(unittest.TestCase):
             self.assertIn(f"DEBUG {entries[0]['text']}", ''.join(gzip.decompress(file.read_bytes()).decode() for file in files))
 
     def test_nonsense_arguments_are_rejected_with_a_message(self):
-        for args, message in (('metrics BurstBalance', 'not available locally'), ('rule add --api Produce', 'needs an action'),
-                              ('rule add --api Heartbeat --topic t --close', 'have no topic'), ('rule add --api Vote --close', 'not one of them'),
+        for args, message in (('metrics BurstBalance', 'not available locally'), ('fault-rule add --api Produce', 'needs an action'),
+                              ('fault-rule add --api Heartbeat --topic t --close', 'have no topic'), ('fault-rule add --api Vote --close', 'not one of them'),
                               ('alarm add a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
             self.assertIn(message, ctl(self.data_dir, *args.split())[2])
         with socket.socket(socket.AF_UNIX) as session:

@@ -69,7 +69,7 @@ class StatusAccuracy(unittest.TestCase):
         self.folder = folder.path
 
     def rows(self):
-        code, out, error = ctl(self.folder, 'status', '--json', '--partitions')
+        code, out, error = ctl(self.folder, 'status', '-o', 'json', '--partitions')
         self.assertEqual(code, 0, error)
         return json.loads(out)
 

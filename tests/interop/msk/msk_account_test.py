@@ -24,7 +24,7 @@ from harness.waiting import until
 class BadInput(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        aws.serve(cls, '--known-credentials', '--strict')
+        aws.serve(cls, '--enforce-iam', '--strict')
         cls.arn = cls.account.create('kept', Provisioned=provisioned(**aws.PLAIN))
         cls.port = int(cls.account.endpoint.rsplit(':', 1)[1])
 
@@ -113,7 +113,7 @@ class BadInput(unittest.TestCase):
         for name in 'account.json', 'credentials':
             self.assertEqual(stat.S_IMODE(os.stat(f'{self.account.folder}/{name}').st_mode), 0o600)
         for args, message in (('--expose-unencrypted-on', '0.0.0.0'), '--enforce-iam'), ((), 'Another Riparium'):
-            done = subprocess.run([CTL, 'account', '--data-dir', self.account.folder, *args], capture_output=True, text=True, timeout=30, check=False)
+            done = subprocess.run([CTL, 'aws', 'serve', '--data-dir', self.account.folder, *args], capture_output=True, text=True, timeout=30, check=False)
             self.assertIn(message, done.stderr)
 
 
@@ -207,7 +207,7 @@ class Lifecycle(unittest.TestCase):
                 key = iam.create_access_key(UserName='gone')['AccessKey']
                 iam.delete_access_key(UserName='gone', AccessKeyId=key['AccessKeyId'])
                 self.assertEqual(expect_error(account.client('sts', aws.keys_of(key)).get_caller_identity)[1], 'InvalidClientTokenId')
-            for args in ['--known-credentials'], []:
+            for args in ['--enforce-iam'], []:
                 with Account(folder, *args) as account:
                     self.assertEqual(expect_error(account.client('kafka', {'AWS_ACCESS_KEY_ID': 'a', 'AWS_SECRET_ACCESS_KEY': 'b'}).list_clusters)[0], 403)
 
@@ -251,7 +251,7 @@ class Lifecycle(unittest.TestCase):
             self.assertEqual([is_accepted('east'), is_accepted('west')], [True, False])
 
     def test_an_enforced_instance_type_throttles_a_fast_producer(self):
-        with Folder() as folder, Account(folder, '--enforce') as account:
+        with Folder() as folder, Account(folder, '--enforce-throughput') as account:
             arn = account.create('held', Provisioned=provisioned(3, **aws.PLAIN))
             account.kafka.create_topic(ClusterArn=arn, TopicName='much', PartitionCount=1, ReplicationFactor=1)
             waits = []
@@ -265,7 +265,7 @@ class Lifecycle(unittest.TestCase):
             self.assertTrue(any(write() for _ in range(60)))
 
     def test_with_aws_delays_a_cluster_stays_creating_until_they_are_turned_off(self):
-        with Folder() as folder, Account(folder, '--slow') as account:
+        with Folder() as folder, Account(folder, '--realistic-delays') as account:
             arn = account.kafka.create_cluster(ClusterName='slow', **provisioned(**aws.PLAIN))['ClusterArn']
             until(lambda: subprocess.run([CTL, '--data-dir', account.data_dir('slow'), 'status'], capture_output=True, check=False)
                          .returncode == 0, 'its brokers run')

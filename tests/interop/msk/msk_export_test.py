@@ -57,7 +57,7 @@ class Export(unittest.TestCase):
         arn, folder = self.account.create('by-hand', Provisioned=aws.provisioned(**aws.PLAIN)), self.account.data_dir('by-hand')
         self.addCleanup(self.kafka.delete_cluster, ClusterArn=arn)
         self.assertNotIn('unclean', self.exported('cli', arn).read_text())
-        ctl_output(folder, 'config', 'roll', 'group.consumer.session.timeout.ms=50000')
+        ctl_output(folder, 'config', 'set', '--rolling', 'group.consumer.session.timeout.ms=50000')
         ctl_output(folder, 'config', 'set', 'broker', 1, 'log.cleaner.threads=2')
         expected = 'Not exported: group.consumer.session.timeout.ms', 'Not exported: log.cleaner.threads'
         until(lambda: all(item in self.exported('cli', arn).read_text() for item in expected), 'the settings')

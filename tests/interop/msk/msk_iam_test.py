@@ -182,7 +182,7 @@ class Iam(WithIam, unittest.TestCase):
             self.assertEqual(aws.expect_error(self.account.client('iam', session).create_access_key, UserName='alice')[0], 403)
 
     def test_the_owners_workload_needs_no_login(self):
-        ctl_output(self.data_dir, 'workload', 'seen', '--rate', 100, '--for', '1s')
+        ctl_output(self.data_dir, 'workload', 'seen', '--rate', 100, '--duration', '1s')
 
     def test_the_clusters_policy_admits_the_principals_it_names(self):
         self.set_policy(('Allow', 'sts:AssumeRole', '*'))

@@ -14,7 +14,7 @@ class Quotas(unittest.TestCase):
         server.serve(cls)
         clients.create_topic(cls.server, 'limited')
         for client in ('slow writer', 'slow reader', 'hasty'):
-            subprocess.run([server.CTL, '--bootstrap', cls.server.bootstrap, 'quota', 'set', '--client', client,
+            subprocess.run([server.CTL, '--bootstrap-server', cls.server.bootstrap, 'quota', 'set', '--client-id', client,
                             'producer_byte_rate=1000', 'consumer_byte_rate=1000'], check=True, timeout=30, capture_output=True)
 
     def producer(self, client, throttle_times):

@@ -16,7 +16,7 @@ class Acls(unittest.TestCase):
         server.serve(cls)
 
     def ctl(self, *args, code=0):
-        return server.ripariumctl('--bootstrap', self.server.bootstrap, *args, code=code)
+        return server.ripariumctl('--bootstrap-server', self.server.bootstrap, *args, code=code)
 
     def topic(self, name):
         clients.create_topic(self.server, name)
@@ -59,7 +59,7 @@ class Acls(unittest.TestCase):
     def test_acls_are_listed_tested_and_removed(self):
         self.ctl('acl', 'allow', '--principal', 'bob', '--principal', 'eve', '--operation', 'read', '--operation', 'describe-configs',
                  '--topic', 'shop-', '--group', 'billing', '--prefixed', '--host', '10.0.0.1')
-        result = json.loads(self.ctl('acl', 'list', '--principal', 'bob', '--json'))
+        result = json.loads(self.ctl('acl', 'list', '--principal', 'bob', '-o', 'json'))
         self.assertEqual(sorted((acl['resource'], acl['name'], acl['operation']) for acl in result),
                          [('group', 'billing', 'describe-configs'), ('group', 'billing', 'read'),
                           ('topic', 'shop-', 'describe-configs'), ('topic', 'shop-', 'read')])

@@ -20,7 +20,7 @@ def run_ctl(*args):
 
 def blocked(path):
     """The actions that are not approved, by kind."""
-    return {item['kind']: item for item in json.loads(run_ctl('approval', 'list', path, '--json').stdout) if not item['approved']}
+    return {item['kind']: item for item in json.loads(run_ctl('approval', 'list', path, '-o', 'json').stdout) if not item['approved']}
 
 
 def edit_json(path, change):
@@ -140,7 +140,7 @@ class Approvals(unittest.TestCase):
         run_ctl('serve', foreign, '--reach', 'containers')
         self.assertEqual(set(blocked(own)), {'reach'})
         run_ctl('approval', 'grant', own, '--yes')
-        self.assertIn('symbolic link', run_ctl('run', '--document', foreign, '--', 'true').stderr)
+        self.assertIn('symbolic link', run_ctl('run', '--file', foreign, '--', 'true').stderr)
 
     def test_export_kafka_rejects_settings_and_names_that_a_document_could_not_have(self):
         with Server('--preset', 'single', '--data-dir', self.data):
@@ -151,17 +151,17 @@ class Approvals(unittest.TestCase):
                        lambda content: content['settings'].update({'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}),
                        lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp')):
             edit_json(nodes, change)
-            self.assertIn('cannot be exported', run_ctl('graduate', '--data-dir', self.data).stderr)
+            self.assertIn('cannot be exported', run_ctl('export-kafka', '--data-dir', self.data).stderr)
             self.assertFalse((self.data / 'kafka').exists())
             nodes.write_text(original)
-        self.assertEqual(run_ctl('graduate', '--data-dir', self.data).returncode, 0)
+        self.assertEqual(run_ctl('export-kafka', '--data-dir', self.data).returncode, 0)
 
     def test_nothing_is_written_through_an_unapproved_symbolic_link(self):
         with Server('--preset', 'single', '--data-dir', self.data):
             pass
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
-        for args in ['serve'], ['certificate', 'list'], ['graduate'], ['key', 'rotate']:
+        for args in ['serve'], ['certificate', 'list'], ['export-kafka'], ['key', 'rotate']:
             self.assertIn('is not approved', run_ctl(*args, '--data-dir', self.data).stderr, args)
         self.assertEqual(os.listdir(self.outside), [])
         run_ctl('approval', 'grant', self.data, '--yes')
@@ -187,7 +187,7 @@ class Approvals(unittest.TestCase):
         nodes = self.data / 'nodes.json'
         original = nodes.read_text()
         edit_json(nodes, lambda content: content['nodes'][0].update(name='../../outside/x'))
-        self.assertIn('name does not match', run_ctl('graduate', '--data-dir', self.data).stderr)
+        self.assertIn('name does not match', run_ctl('export-kafka', '--data-dir', self.data).stderr)
         nodes.write_text(original)
         edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])
         with Server('--preset', 'single', '--data-dir', self.data) as server:
@@ -237,10 +237,10 @@ class Approvals(unittest.TestCase):
 
     def test_an_account_with_a_link_or_a_forged_key_does_not_open(self):
         account = self.foreign_account(lambda content: content['iam']['root'].update(keys={'AKIA': 'x\ncredential_process = evil'}))
-        self.assertIn('line break', run_ctl('account', '--data-dir', account, '--port', 0).stderr)
+        self.assertIn('line break', run_ctl('aws', 'serve', '--data-dir', account, '--port', 0).stderr)
         self.assertNotIn('evil', (account / 'credentials').read_text())
         (account / 'clusters').symlink_to(self.outside)
-        self.assertIn('is not approved', run_ctl('account', '--data-dir', account, '--port', 0).stderr)
+        self.assertIn('is not approved', run_ctl('aws', 'serve', '--data-dir', account, '--port', 0).stderr)
 
 
 if __name__ == '__main__':

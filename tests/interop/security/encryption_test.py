@@ -31,7 +31,7 @@ class Encryption(unittest.TestCase):
         return server.Server('--data-dir', self.data, *args)
 
     def read(self, running):
-        done = subprocess.run([server.CTL, 'consume', TOPIC, '--bootstrap', running.bootstrap], capture_output=True, timeout=60)
+        done = subprocess.run([server.CTL, 'consume', TOPIC, '--bootstrap-server', running.bootstrap], capture_output=True, timeout=60)
         return done.stdout.splitlines()
 
     def test_the_lifecycle_of_an_encrypted_cluster(self):
@@ -61,16 +61,16 @@ class Encryption(unittest.TestCase):
         running.kill()
         with self.serve('--master-key', self.key) as running:
             self.assertEqual(self.read(running), [*RECORDS, b'one more'])
-        self.assertEqual([key['state'] for key in json.loads(self.ctl('key', 'list', '--json', '--master-key', self.key))], ['reads', 'in use'])
+        self.assertEqual([key['state'] for key in json.loads(self.ctl('key', 'list', '-o', 'json', '--master-key', self.key))], ['reads', 'in use'])
 
         self.ctl('key', 'disable', '1', '--master-key', self.key)
         self.ctl('decrypt', '--master-key', self.key, expect=1)
         self.assertTrue(json.loads(pathlib.Path(self.data, 'security/keyring.json').read_text())['enforced'])
         self.ctl('key', 'enable', '1', '--master-key', self.key)
-        self.assertIn('ripariumctl decrypt', self.ctl('graduate', expect=1))
+        self.assertIn('ripariumctl decrypt', self.ctl('export-kafka', expect=1))
         self.ctl('decrypt', '--master-key', self.key)
         self.assertNotEqual(files_with(self.data, b'very secret'), [])
-        self.ctl('graduate')
+        self.ctl('export-kafka')
         with self.serve() as running:
             self.assertEqual(self.read(running), [*RECORDS, b'one more'])
 

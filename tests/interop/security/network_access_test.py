@@ -76,7 +76,7 @@ class NetworkAccess(unittest.TestCase):
         with open(document, 'w') as file:
             json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
                        'listeners': {'scram': True, 'reach': 'network'}}, file)
-        self.assertIn('not approved', subprocess.run([CTL, 'run', '--document', document, '--', 'true'], capture_output=True, text=True).stderr)
+        self.assertIn('not approved', subprocess.run([CTL, 'run', '--file', document, '--', 'true'], capture_output=True, text=True).stderr)
         with Server(document) as server:
             self.assertIn('is not approved', server.stderr())
             self.assertEqual(self.public(), {})
@@ -89,7 +89,7 @@ class NetworkAccess(unittest.TestCase):
         with open(document, 'w') as file:
             json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
                        'listeners': {'reach': 'containers'}}, file)
-        approved = lambda: [item['approved'] for item in json.loads(ctl_output(data, 'approval', 'list', document, '--json'))]
+        approved = lambda: [item['approved'] for item in json.loads(ctl_output(data, 'approval', 'list', document, '-o', 'json'))]
         switch = ('listeners', 'plaintext', '--reach', 'containers')
         with Server(document):
             self.assertIn('no bridge for containers', ctl(data, *switch)[2])

@@ -74,7 +74,7 @@ class Scram(unittest.TestCase):
         self.ctl('user', 'password', 'bob', '--password-stdin', stdin='second\n')
         self.assertIsNone(self.write('x', user='bob', password='second'))
         self.assertIsNotNone(self.write('x', user='bob', password='first'))
-        users = {user['user']: sorted(user['mechanisms']) for user in json.loads(self.ctl('user', 'list', '--json'))}
+        users = {user['user']: sorted(user['mechanisms']) for user in json.loads(self.ctl('user', 'list', '-o', 'json'))}
         self.assertEqual(users['bob'], ['SCRAM-SHA-256', 'SCRAM-SHA-512'])
         self.ctl('user', 'remove', 'bob')
         self.assertNotIn('bob', self.ctl('user', 'list'))

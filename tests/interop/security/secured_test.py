@@ -100,10 +100,10 @@ class Secured(unittest.TestCase):
         ctl_output(self.data, 'certificate', 'issue', '--name', 'CN=app', '--out', self.folder / 'app')
         ctl_output(self.data, 'client-config', '--user', 'alice', '--password-stdin', '--out', self.folder / 'app', stdin=password)
         await_audit_entry(self.data, cause='password_wrong')
-        places = {args[0]: ctl_output(self.data, *args).encode() for args in (['events'], ['status', '--json'])}
+        places = {args[0]: ctl_output(self.data, *args).encode() for args in (['events'], ['status', '-o', 'json'])}
         self.server.stop(signal.SIGABRT)
         places['log'] = self.server.stderr().encode()
-        ctl_output(self.data, 'graduate', '--master-key', master, '--yes')
+        ctl_output(self.data, 'export-kafka', '--master-key', master, '--yes')
         places.update({path: path.read_bytes() for path in self.folder.rglob('*') if path.is_file() and path.stat().st_mode & 0o044})
         keys = [path.read_bytes().splitlines()[2] for path in pathlib.Path(self.data).glob('security/*.key')]
         self.assertTrue(keys)
@@ -198,26 +198,26 @@ class Secured(unittest.TestCase):
     def test_static_configs_are_applied_by_a_rolling_restart_and_persist(self):
         self.serve('plaintext')
         self.assertIn('config set --rolling', ctl(self.data, 'config', 'set', 'cluster', 'auto.create.topics.enable=true')[2])
-        self.assertIn('perhaps', ctl(self.data, 'config', 'roll', 'auto.create.topics.enable=perhaps')[2])
-        self.assertIn('would be fenced', ctl(self.data, 'config', 'roll', 'broker.heartbeat.interval.ms=5000')[2])
-        ctl_output(self.data, 'config', 'roll', 'auto.create.topics.enable=true')
+        self.assertIn('perhaps', ctl(self.data, 'config', 'set', '--rolling', 'auto.create.topics.enable=perhaps')[2])
+        self.assertIn('would be fenced', ctl(self.data, 'config', 'set', '--rolling', 'broker.heartbeat.interval.ms=5000')[2])
+        ctl_output(self.data, 'config', 'set', '--rolling', 'auto.create.topics.enable=true')
         ctl_output(self.data, 'produce', 'first', stdin='x')
         self.server.stop()
         self.serve('plaintext')
         ctl_output(self.data, 'produce', 'second', stdin='x')
-        ctl_output(self.data, 'config', 'roll', 'auto.create.topics.enable')
+        ctl_output(self.data, 'config', 'unset', '--rolling', 'auto.create.topics.enable')
         self.assertIn('false', ctl_output(self.data, 'config', 'describe', 'broker', '1', 'auto.create.topics.enable'))
 
     def test_no_acl_or_firewall_rule_locks_the_owner_out(self):
         self.serve('plaintext,scram')
         ctl_output(self.data, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'all', '--cluster')
-        ctl_output(self.data, 'network', 'only')
+        ctl_output(self.data, 'firewall', 'set')
         self.assertIn('alice', ctl_output(self.data, 'acl', 'list'))
         self.assertIn(f'scram  {self.listeners["scram"]}', ctl_output(self.data, 'status'))
 
     def test_the_address_of_a_dead_broker_does_not_bypass_the_firewall(self):
         self.serve('plaintext,tls', preset='dev')
-        ctl_output(self.data, 'network', 'only', '127.0.0.1')
+        ctl_output(self.data, 'firewall', 'set', '127.0.0.1')
         self.assertIn('firewall allows 127.0.0.1', ctl_output(self.data, 'status'))
         ctl_output(self.data, 'broker', 'kill', '2')
         self.assertTrue(self.connect('plaintext').responds())
@@ -228,7 +228,7 @@ class Secured(unittest.TestCase):
         self.assertIn('another name', ctl(self.data, 'certificate', 'issue', '--name', 'broker-1', '--out', self.folder)[2])
         ctl_output(self.data, 'user', 'add', 'CN=controller-101')
         self.server.stop()
-        self.assertIn('Remove that user', ctl(self.data, 'graduate')[2])
+        self.assertIn('Remove that user', ctl(self.data, 'export-kafka')[2])
 
     def test_long_requests_and_idle_connections_are_closed_as_configured(self):
         self.serve('plaintext,tls', '--config', 'socket.request.max.bytes=1000', '--config', 'connections.max.idle.ms=1500')
@@ -268,7 +268,7 @@ class Secured(unittest.TestCase):
         self.serve('mtls')
         certificate, key = self.create_ca('Public')
         self.assertIn('no broker 7', ctl(self.data, 'certificate', 'import', certificate, key, '--broker', '7')[2])
-        ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--authority', certificate)
+        ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--ca-certificate', certificate)
         self.assertRegex(ctl_output(self.data, 'certificate', 'list'), 'CN=Public.*shown by broker-1')
         handshake = openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', certificate, '-key', key, input=b'')
         self.assertRegex(handshake.stdout, b'subject=CN ?= ?Public')
@@ -277,7 +277,7 @@ class Secured(unittest.TestCase):
     def test_a_certificate_for_another_address_is_reported_and_can_be_reset(self):
         self.serve('tls')
         certificate, key = self.create_ca('Elsewhere')
-        ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--authority', certificate)
+        ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--ca-certificate', certificate)
         self.assertIn('broker 1 lacks its address', ctl_output(self.data, 'status'))
         self.assertRaises(ssl.SSLCertVerificationError, self.connect, 'tls')
         await_audit_entry(self.data, cause='broker_address_wrong')
@@ -341,7 +341,8 @@ class Secured(unittest.TestCase):
     def test_a_renewal_keeps_the_password_of_a_key_store(self):
         self.serve('mtls')
         ctl_output(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)
-        renew = ('certificate', 'renew', json.loads(ctl_output(self.data, 'certificate', 'list', '--name', 'app', '--json'))[0]['serial'], '--out', self.folder)
+        serial = json.loads(ctl_output(self.data, 'certificate', 'list', '--name', 'app', '-o', 'json'))[0]['serial']
+        renew = ('certificate', 'renew', serial, '--out', self.folder)
         ctl_output(self.data, *renew, '--password-stdin', stdin='its own')
         self.assertIn('--password-stdin', ctl(self.data, *renew)[2])
         openssl('pkcs12', '-in', self.folder / 'app.p12', '-noout', '-passin', 'pass:its own').check_returncode()

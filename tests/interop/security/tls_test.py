@@ -36,7 +36,7 @@ class Certificates:
 class Tls(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        serve(cls, '--preset', 'ha', '--listeners', 'plaintext,tls,mtls,scram', '--in-cluster', 'tls')
+        serve(cls, '--preset', 'ha', '--listeners', 'plaintext,tls,mtls,scram', '--inter-broker', 'tls')
         folder = Folder()
         cls.addClassCleanup(folder.__exit__)
         cls.client_certificate = Certificates(cls.data_dir, folder.path, '/O=Acme/CN=app')

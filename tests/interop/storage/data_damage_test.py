@@ -58,7 +58,7 @@ class Damage(unittest.TestCase):
             shutil.rmtree(folder)
         with self.serve():
             until(lambda: 'A hanging transaction in paid-0' in ctl_output(self.data, 'status'), 'the problem')
-            ctl_output(self.data, 'transaction', 'release', 'paid', '0')
+            ctl_output(self.data, 'transaction', 'abort-hanging', 'paid', '0')
             until(lambda: 'hanging transaction' not in ctl_output(self.data, 'status'), 'its end')
 
     def test_a_replica_lost_while_stopped_does_not_truncate_the_others(self):
@@ -81,7 +81,7 @@ class Damage(unittest.TestCase):
         with self.serve('--config', 'log.retention.check.interval.ms=200', '--config', 'log.retention.ms=3000'):
             ctl_output(self.data, 'topic', 'create', 'brief:1')
             ctl_output(self.data, 'produce', 'brief', stdin='x')
-            until(lambda: '"log_start_offset":1' in ctl_output(self.data, 'status', '--json', '--partitions'), 'the new start')
+            until(lambda: '"log_start_offset":1' in ctl_output(self.data, 'status', '-o', 'json', '--partitions'), 'the new start')
 
     def test_a_single_replica_has_an_unclean_election_after_a_kill_but_not_after_a_restart(self):
         with self.serve(preset='ha'):
@@ -107,7 +107,7 @@ class Damage(unittest.TestCase):
     def test_follow_survives_an_offline_partition_and_exits_when_the_topic_is_recreated(self):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
-            led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '--json', '--partitions'))['partition_details']}
+            led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '-o', 'json', '--partitions'))['partition_details']}
             ctl_output(self.data, 'broker', 'kill', '2')
             seen = self.folder / 'seen'
             follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)

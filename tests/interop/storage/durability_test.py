@@ -111,7 +111,7 @@ class Durability(unittest.TestCase):
 
     def test_a_cluster_and_offline_operations_exclude_each_other(self):
         key = ('--master-key', str(self.folder / 'master.key'))
-        operations = ('key', 're-encrypt', *key), ('decrypt', *key), ('graduate',)
+        operations = ('key', 're-encrypt', *key), ('decrypt', *key), ('export-kafka',)
         server = self.start(*key, preset='single')
         for operation in operations:
             self.assertIn('in use', self.run_and_fail(*operation))

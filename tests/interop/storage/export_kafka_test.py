@@ -140,7 +140,7 @@ class ExportKafka(unittest.TestCase):
         consumer.close()
 
     def replicas_of(self, topic, partition):
-        code, out, error = ctl(self.folder, 'status', '--json', '--partitions')
+        code, out, error = ctl(self.folder, 'status', '-o', 'json', '--partitions')
         self.assertEqual(code, 0, error)
         return next(row['replicas'] for row in json.loads(out)['partition_details']
                     if (row['topic'], row['partition']) == (topic, partition) and not row['adding'] and not row['removing'])
@@ -156,11 +156,11 @@ class ExportKafka(unittest.TestCase):
             self.populate(running)
             rows = status(self.folder)
             self.ids = {topic['name']: topic['id'] for topic in rows['topics'] if not topic['internal']}
-            code, _, error = ctl(self.folder, 'graduate')
+            code, _, error = ctl(self.folder, 'export-kafka')
             self.assertEqual(code, 1)
             self.assertIn('running', error)
             bootstrap = running.bootstrap
-        code, out, error = ctl(self.folder, 'graduate')
+        code, out, error = ctl(self.folder, 'export-kafka')
         self.assertEqual(code, 0, error)
         files = [line for line in out.splitlines() if line.endswith('.properties')]
         self.assertEqual(len(files), len(rows['brokers']) + len(rows['controllers']))
@@ -240,7 +240,7 @@ class ExportKafka(unittest.TestCase):
             java('alice', 'DelegationTokenCommand', '--create', '--max-life-time-period', '-1')
             self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
             ours = tokens()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'graduate', *master, '--yes').split('\n') if line.endswith('.properties')], files)
+        apache = ApacheKafka([line for line in ctl_output(self.folder, 'export-kafka', *master, '--yes').split('\n') if line.endswith('.properties')], files)
         self.addCleanup(apache.stop)
         until_equal(lambda: self.assertIsNone(apache.exit_error()) or outcome('alice'), 'written', TIMEOUT)
         self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
@@ -253,7 +253,7 @@ class ExportKafka(unittest.TestCase):
             app.write()
             app.check()
             owners = app.owners()
-        apache = ApacheKafka([line for line in ctl_output(self.folder, 'graduate').split('\n') if line.endswith('.properties')],
+        apache = ApacheKafka([line for line in ctl_output(self.folder, 'export-kafka').split('\n') if line.endswith('.properties')],
                              self.enterContext(Folder()))
         self.addCleanup(apache.stop)
         until(lambda: self.assertIsNone(apache.exit_error()) or apache_kafka.is_listening(first_address(running.bootstrap)), 'Kafka listens', TIMEOUT)

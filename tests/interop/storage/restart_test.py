@@ -138,10 +138,10 @@ class Restart(unittest.TestCase):
     def test_a_resized_disk_keeps_its_size(self):
         document, data = self.document('shop'), self.path('shop.data')
         with Server(str(document)):
-            code, _, error = ctl(data, 'broker', 'storage', '2', '--storage-gib', '9')
+            code, _, error = ctl(data, 'broker', 'resize', '2', '--storage-gib', '9')
             self.assertEqual(code, 1)
             self.assertIn('Broker 2 has 10 GiB, and storage can only grow', error)
-            self.assertEqual(ctl(data, 'broker', 'storage', '2', '--storage-gib', '40')[:2], (0, ''))
+            self.assertEqual(ctl(data, 'broker', 'resize', '2', '--storage-gib', '40')[:2], (0, ''))
             self.assertEqual([row['disk_size'] // GIB for row in status(data)['brokers']], [10, 40, 10])
         self.assertEqual(json.loads(document.read_text())['azs'][1]['brokers'], [{'id': 2, 'storage_gib': 40}])
         with Server(str(document)):

@@ -171,7 +171,7 @@ class OneBroker(TieredCase):
                 reader = Reader(self, ('damaged', 0))
                 reader.poll_until(lambda: reader.errors)
                 self.assertEqual(reader.errors, {'INVALID_MSG' if content else 'UNKNOWN'})
-                until(lambda: second.name in self.server.ctl('status', '--json', '--partitions'), 'the status names the segment')
+                until(lambda: second.name in self.server.ctl('status', '-o', 'json', '--partitions'), 'the status names the segment')
                 self.assertIn(second.name, self.server.stderr())
                 done = subprocess.run([CTL, 'consume', 'damaged', '--format', '%k\n', '-b', self.server.bootstrap],
                                       capture_output=True, text=True, timeout=120, check=False)

@@ -16,7 +16,7 @@ def run(*arguments):
 
 
 def tiers(server):
-    return json.loads(server.ctl('tiered-storage', 'status', '--json'))
+    return json.loads(server.ctl('tiered-storage', 'status', '-o', 'json'))
 
 
 def offload(server):
@@ -41,7 +41,7 @@ class TieredStorage(unittest.TestCase):
             server.ctl('tiered-storage', 'enable')
             records = offload(server)
             until(lambda: run('segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
-            described = json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['partition_details'][0]
+            described = json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]
             self.assertEqual(described['first_offset'], 0)
             self.assertGreaterEqual(described['first_local_offset'], 250)
 
@@ -62,7 +62,7 @@ class TieredStorage(unittest.TestCase):
             self.assert_refused('outside the range', *delete_records, '701', '-d', self.data)
             for offset, first in ('150', 150), ('end', 700):
                 server.ctl(*delete_records, offset)
-                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['partition_details'][0]['first_offset'], first)
+                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '-o', 'json'))[0]['partition_details'][0]['first_offset'], first)
             fill(server, 'events', first=700)
             await_offloaded(server, 'events', 900)
             server.ctl('topic', 'delete', 'events')
