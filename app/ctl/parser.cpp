@@ -309,11 +309,20 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
     }
     const auto [command, length] = find_command(own);
     if (!command) {
-        parsed.help = own.size() < 3 && std::ranges::any_of(words, is_help_flag);
+        const bool has_second_word = own.size() > 1 && !own[1].starts_with('-');
+        const bool names_group = !has_second_word && !subcommands_of(own[0]).empty();
+        parsed.help = names_group && std::ranges::any_of(words, is_help_flag);
         parsed.call.command_name = own[0];
         parsed.error = parsed.help ? "" : unknown_command(own);
         return parsed;
     }
+
+    // `help` is followed by the name of a command, so a further word is not an argument.
+    if (std::ranges::any_of(others, is_help_flag) && own.size() > length && !own[length].starts_with('-')) {
+        parsed.error = fmt::format("unknown command \"{}\".", fmt::join(own, " "));
+        return parsed;
+    }
+
     parsed.call.command = command;
     parsed.call.command_name =
         fmt::format("{}", fmt::join(own.begin(), own.begin() + static_cast<std::ptrdiff_t>(length), " "));

@@ -37,6 +37,11 @@ class Spellings(CtlTest):
                 args += ['x'] if args[-1] in ('--where', '--format', '--topic', '-e') else []
                 self.assertIn('unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example)
 
+    def test_help_for_an_unknown_command_fails(self):
+        for line in 'help nope', 'help topic nope', 'help status nope', 'help topic list nope', 'nope --help', 'topic nope -h':
+            self.assertIn('nope"', self.ctl(line, code=2).stderr)
+        self.assertIn('topic create', self.ctl('help topic').stdout)
+
     def test_help_shows_short_flags(self):
         self.assertRegex(self.ctl('topic create -h').stdout, r'(?s)Examples:.*-r, --replication-factor N.*-b, --bootstrap-server')
 
