@@ -67,7 +67,7 @@ class Control(unittest.TestCase):
     def test_garbage_gets_an_error_and_the_cluster_keeps_running(self):
         with Server('--preset', 'single', '--data-dir', self.folder):
             for line in (b'garbage\n', b'[]\n', b'{"id":7}\n', b'{"command":"broker kill","args":{"id":1}}\n', b'\xff\xfe{}\n'):
-                self.assertIn("accepts only 'attach'", json.loads(self.exchange(line))['sentence'])
+                self.assertIn("accepts only 'attach'", json.loads(self.exchange(line))['message'])
             self.assertEqual(self.exchange(b'x' * 20000), b'')
             self.assertEqual(status(self.folder)['brokers_online'], 1)
 

@@ -91,9 +91,8 @@ private:
         const boost::json::value* command = request.find_pointer("/command", error);
         const boost::json::value* rows = request.find_pointer("/args/rows", error);
         if (command && *command == "attach") return state->attach(socket_.release(), rows && *rows == true);
-        // An older ripariumctl sends its commands as JSON, and prints the message of this response.
         constexpr std::string_view rejection =
-            R"({"ok":false,"error":"INVALID_REQUEST","sentence":"The control socket accepts only 'attach'. )"
+            R"({"ok":false,"error":"INVALID_REQUEST","message":"The control socket accepts only 'attach'. )"
             R"(Use the ripariumctl of the Riparium version that runs the cluster."})"
             "\n";
         const platform::SendPart part{rejection.data(), rejection.size()};
