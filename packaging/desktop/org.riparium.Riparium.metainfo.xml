@@ -23,6 +23,6 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="1.0.0" date="2026-12-31"/>
+    <release version="1.0.0" date="2026-12-31" type="development"/>
   </releases>
 </component>
