@@ -166,10 +166,10 @@ private slots:
     }
     void a_running_cluster_cannot_be_exported() {
         OperationsFixture f;
-        VERIFY_CONTAINS(f.disabledReason(u"cluster.graduate"_s), u"Stop the cluster first"_s);
+        VERIFY_CONTAINS(f.disabledReason(u"cluster.exportKafka"_s), u"Stop the cluster first"_s);
         f.cluster.bridge().submit(api::StopCluster{});
         f.settle();
-        VERIFY_EMPTY(f.disabledReason(u"cluster.graduate"_s));
+        VERIFY_EMPTY(f.disabledReason(u"cluster.exportKafka"_s));
     }
 };
 

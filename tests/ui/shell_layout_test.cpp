@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(dialog->windowTitle(), u"Export "_s + f.cluster.name());
         QCOMPARE(dialog->findChildren<QRadioButton*>().size(), 4);
         QVERIFY(f.find<QRadioButton>("document.export")->isChecked());
-        QVERIFY(!f.find<QRadioButton>("cluster.graduate")->isEnabled());
+        QVERIFY(!f.find<QRadioButton>("cluster.exportKafka")->isEnabled());
         f.find<QRadioButton>("msk.export")->click();
         QTest::keyClick(dialog, Qt::Key_Return);
         QCOMPARE(f.location().page, u"msk"_s);

@@ -76,7 +76,7 @@ void writeKafkaExport(ClusterContext* cluster, QWidget* window) {
                 .arg(folder, files.join(u'\n')));
         dialog->addButton(Operations::tr("Show the folder"), "showFolder",
                           [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
-        withName(dialog, "graduated")->openStandalone();
+        withName(dialog, "kafkaExported")->openStandalone();
     });
 }
 
@@ -259,7 +259,7 @@ void addOperations(PaneRegistry& registry) {
                             .run = runCommand<api::StopMaintenance>,
                             .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{
-        .id = u"cluster.graduate"_s,
+        .id = u"cluster.exportKafka"_s,
         .title = Operations::tr("Export to Apache Kafka…"),
         .group = 3,
         .shortTitle = Operations::tr("Apache Kafka"),
