@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "kafka/iam/policy_lint.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <cmath>
 
@@ -77,7 +77,7 @@ void read_aws_request(const std::uint8_t* data, std::size_t size) {
     evaluate_expression(text);
 
     RIPARIUM_ASSERT(iam::percent_decoded(iam::percent_encoded(text)) == text, "percent-encoding loses bytes");
-    (void)iam::parse_timestamp(text);
+    (void)base::parse_timestamp(text);
     iam::SignedRequest request;
     request.path = text;
     request.query = request.headers = iam::parse_query_string(text);

@@ -5,7 +5,7 @@
 #include "aws/gateway/service.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -69,7 +69,7 @@ Signature read_signature(const HttpRequest& request) {
         signature.signed_headers = iam::value_of(query, "X-Amz-SignedHeaders");
         signature.value = iam::value_of(query, "X-Amz-Signature");
         signature.session_token = iam::value_of(query, "X-Amz-Security-Token");
-        signature.expires_at = iam::parse_timestamp(signature.time).value_or(0) +
+        signature.expires_at = base::parse_timestamp(signature.time).value_or(0) +
                                presigned_seconds(query, "X-Amz-Expires", 7 * 86'400);
         return signature;
     }
@@ -136,18 +136,18 @@ void check_signing_time(const HttpRequest& request, const Signature& signature, 
     constexpr base::TimestampMs skew = 5 * 60'000;
     if (signature.expires_at && *signature.expires_at < now) forbid("AccessDenied", "Request has expired");
     if (signature.is_version_2) return;
-    const auto at = iam::parse_timestamp(signature.time);
+    const auto at = base::parse_timestamp(signature.time);
     if (!at)
         forbid("IncompleteSignatureException",
                "Authorization header requires existence of a 'X-Amz-Date' header.");
     if (*at < now - skew && !signature.expires_at)
         forbid(signature_error_type(request),
                fmt::format("Signature expired: {} is now earlier than {} ({} - 5 min.)", signature.time,
-                           iam::amz_time(now - skew), iam::amz_time(now)));
+                           base::amz_time(now - skew), base::amz_time(now)));
     if (*at > now + skew)
         forbid(signature_error_type(request),
                fmt::format("Signature not yet current: {} is still later than {} ({} + 5 min.)",
-                           signature.time, iam::amz_time(now + skew), iam::amz_time(now)));
+                           signature.time, base::amz_time(now + skew), base::amz_time(now)));
 }
 
 } // namespace

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <charconv>
@@ -37,7 +37,7 @@ AccountStore& Call::store() const {
 }
 
 Json Call::time(base::TimestampMs ms) const {
-    return numeric_times ? Json(static_cast<double>(ms) / 1000) : Json(iam::iso_time(ms));
+    return numeric_times ? Json(static_cast<double>(ms) / 1000) : Json(base::iso_time(ms));
 }
 
 std::string Call::arn(std::string_view service_name, std::string_view resource) const {

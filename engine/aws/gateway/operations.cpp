@@ -7,7 +7,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -43,7 +43,7 @@ JsonObject volumes_of(const msk::Provisioned& provisioned) {
 } // namespace
 
 aws::Timestamp stored_time(const std::string& text) {
-    return iam::parse_timestamp(text).value_or(0);
+    return base::parse_timestamp(text).value_or(0);
 }
 
 Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_found) {
@@ -132,7 +132,7 @@ std::string begin_operation(Cluster& cluster, Change change, const std::string& 
     operation.arn.insert(operation.arn.find('/'), "-operation");
     operation.cluster_arn = info.arn;
     operation.client_request_id = request_id;
-    operation.creation_time = iam::iso_time(now);
+    operation.creation_time = base::iso_time(now);
     operation.type = change.type;
     operation.source = std::move(change.source);
     operation.target = std::move(change.target);
@@ -170,7 +170,7 @@ void end_operation(Cluster& cluster, const std::string& failure, base::Timestamp
         info.state_info = {"Riparium.StartFailed", failure};
         return;
     }
-    operation->end_time = iam::iso_time(now);
+    operation->end_time = base::iso_time(now);
     if (!failure.empty()) {
         operation->state = work.reboot_broker ? OperationState::reboot_failed : OperationState::update_failed;
         operation->error_code = "Riparium.OperationFailed";

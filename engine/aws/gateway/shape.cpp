@@ -3,7 +3,7 @@
 #include "aws/gateway/call.h"
 #include "base/base64.h"
 #include "base/enum_names.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
@@ -126,7 +126,7 @@ private:
     Json scalar(const Json& given, const Shape& shape) const {
         const bool is_time = shape.type == Shape::Type::timestamp;
         if (const auto at =
-                is_time && given.is_string() ? iam::parse_timestamp(given.get_string()) : std::nullopt)
+                is_time && given.is_string() ? base::parse_timestamp(given.get_string()) : std::nullopt)
             return *at;
         boost::json::error_code error;
         Json value = given.is_string() ? boost::json::parse(given.get_string(), error) : given;

@@ -1,6 +1,6 @@
 #include "aws/types/request.h"
 
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <cmath>
 
@@ -11,11 +11,11 @@ base::Json write_epoch_seconds(base::TimestampMs time) {
 }
 
 base::Json write_iso_time(base::TimestampMs time) {
-    return base::Json(::iam::iso_time(time));
+    return base::Json(::base::iso_time(time));
 }
 
 std::optional<base::TimestampMs> read_time(const base::Json& json) {
-    if (json.is_string()) return ::iam::parse_timestamp(json.get_string());
+    if (json.is_string()) return ::base::parse_timestamp(json.get_string());
     if (json.is_number()) return std::llround(json.to_number<double>() * 1000);
     return std::nullopt;
 }

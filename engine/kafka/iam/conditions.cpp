@@ -3,7 +3,7 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <array>
@@ -33,7 +33,7 @@ std::optional<double> parse_number_or_date(const std::string& text, bool is_date
     double number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     if (read.ec == std::errc() && read.ptr == text.data() + text.size()) return number;
-    const auto time = is_date ? parse_timestamp(text) : std::nullopt;
+    const auto time = is_date ? base::parse_timestamp(text) : std::nullopt;
     return time ? std::optional(static_cast<double>(*time) / 1000) : std::nullopt;
 }
 

@@ -3,7 +3,7 @@
 #include "base/base64.h"
 #include "base/text.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -89,7 +89,7 @@ private:
         constexpr base::TimestampMs skew = 5 * 60'000, max_session = 12 * 3'600'000;
         const auto parameter = [&](std::string_view name) { return value_of(presigned.query, name); };
         const auto scope = parse_credential_scope(parameter("X-Amz-Credential"));
-        const auto signed_at = parse_timestamp(parameter("X-Amz-Date"));
+        const auto signed_at = base::parse_timestamp(parameter("X-Amz-Date"));
         const long seconds = std::strtol(parameter("X-Amz-Expires").c_str(), nullptr, 10);
         const ClusterAction& connect = cluster_actions().front();
         if (!scope || !signed_at || scope->service != "kafka-cluster" ||
@@ -114,7 +114,7 @@ private:
         const base::TimestampMs expires = *signed_at + seconds * 1000;
         if (now < *signed_at - skew || now > expires)
             return fmt::format("it was signed at {} for {} s, and the broker's time is {}",
-                               amz_time(*signed_at), seconds, amz_time(now));
+                               base::amz_time(*signed_at), seconds, base::amz_time(now));
         const std::string signature = parameter("X-Amz-Signature");
         SignedRequest request{
             .headers = {{"host", presigned.host}}, .time = parameter("X-Amz-Date"), .scope = *scope};

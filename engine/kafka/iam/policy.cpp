@@ -3,7 +3,7 @@
 #include "base/json/members.h"
 #include "base/json/reader.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "kafka/iam/unknown_resource.h"
 
 #include <algorithm>
@@ -120,8 +120,8 @@ std::optional<std::string> RequestContext::value_of(std::string_view key) const 
     if (name == "aws:principalaccount") return std::string(account_id);
     if (name == "aws:principaltype") return is_user ? "User" : caller == root_arn ? "Account" : "AssumedRole";
     if (name == "aws:sourceip" || name == "aws:vpcsourceip") return std::string(source_ip);
-    if (name == "aws:currenttime") return iso_time(now);
-    if (name == "aws:tokenissuetime" && token_issue_time) return iso_time(*token_issue_time);
+    if (name == "aws:currenttime") return base::iso_time(now);
+    if (name == "aws:tokenissuetime" && token_issue_time) return base::iso_time(*token_issue_time);
     if (name == "aws:epochtime") return std::to_string(now / 1000);
     if (name == "aws:securetransport") return secure_transport ? "true" : "false";
     if (name == "iam:passedtoservice" && !passed_to_service.empty()) return std::string(passed_to_service);

@@ -2,7 +2,7 @@
 
 #include "base/json/members.h"
 #include "platform/spawn.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "services/aws_sdk/service_call.h"
 
 #include <fmt/format.h>
@@ -23,7 +23,7 @@ base::Result<Credentials> parse_process_output(const std::string& text) {
     if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
         return process_error("did not print AccessKeyId and SecretAccessKey.");
     if (const std::string expiration = base::text_at(*object, "Expiration"); !expiration.empty()) {
-        credentials.expires_ms = iam::parse_timestamp(expiration);
+        credentials.expires_ms = base::parse_timestamp(expiration);
         if (!credentials.expires_ms)
             return process_error("printed an Expiration that is not an ISO 8601 time.");
     }

@@ -1,7 +1,7 @@
 #include "services/aws_sdk/credentials.h"
 
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "services/aws_sdk/credential_process.h"
 #include "services/aws_sdk/service_call.h"
 
@@ -34,7 +34,7 @@ base::Result<Credentials> keys_of_environment() {
     Credentials credentials{environment_variable("AWS_ACCESS_KEY_ID"),
                             environment_variable("AWS_SECRET_ACCESS_KEY"),
                             environment_variable("AWS_SESSION_TOKEN"),
-                            iam::parse_timestamp(environment_variable("AWS_CREDENTIAL_EXPIRATION"))};
+                            base::parse_timestamp(environment_variable("AWS_CREDENTIAL_EXPIRATION"))};
     if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
         return credentials_error(
             "The environment has no complete AWS credentials. Set both AWS_ACCESS_KEY_ID and "
@@ -65,7 +65,7 @@ public:
             *credentials->expires_ms <= base::SystemClock().wall_ms())
             return credentials_error(
                 fmt::format("The AWS credentials expired at {}. Renew them and try again.",
-                            iam::iso_time(*credentials->expires_ms)));
+                            base::iso_time(*credentials->expires_ms)));
         if (!credentials || source_.role_arn.empty()) return credentials;
         return assume_role({{"role_arn", source_.role_arn},
                             {"role_session_name", source_.role_session_name},
@@ -161,7 +161,7 @@ private:
         if (!xml) return xml.error();
         Credentials credentials{xml_text(*xml, "AccessKeyId"), xml_text(*xml, "SecretAccessKey"),
                                 xml_text(*xml, "SessionToken"),
-                                iam::parse_timestamp(xml_text(*xml, "Expiration"))};
+                                base::parse_timestamp(xml_text(*xml, "Expiration"))};
         if (credentials.access_key_id.empty() || credentials.secret_access_key.empty() ||
             !credentials.expires_ms)
             return credentials_error(

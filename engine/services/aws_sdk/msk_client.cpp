@@ -3,7 +3,7 @@
 #include "base/base64.h"
 #include "base/json/members.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "services/aws_sdk/service_call.h"
 
 #include <algorithm>
@@ -102,7 +102,7 @@ iam::Pairs presign_connect(const Credentials& credentials, const std::string& re
                            std::int64_t now_ms) {
     iam::SignedRequest request;
     request.headers = {{"host", host}};
-    request.time = iam::amz_time(now_ms);
+    request.time = base::amz_time(now_ms);
     request.scope = {credentials.access_key_id, request.time.substr(0, 8), region, "kafka-cluster"};
     request.query = {{"Action", "kafka-cluster:Connect"},
                      {"X-Amz-Algorithm", std::string(iam::signature_algorithm)},

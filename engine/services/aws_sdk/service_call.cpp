@@ -2,7 +2,7 @@
 
 #include "base/json/members.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -120,7 +120,7 @@ void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, con
     signed_part.path = address.substr(slash) + request.path;
     signed_part.query = request.query;
     signed_part.payload_hash = payload_hash.empty() ? iam::sha256_hex(out.body) : payload_hash;
-    signed_part.time = iam::amz_time(now_ms);
+    signed_part.time = base::amz_time(now_ms);
     signed_part.scope = {credentials.access_key_id, signed_part.time.substr(0, 8), endpoint.region,
                          endpoint.service};
     out.headers.emplace_back("host", address.substr(0, slash));

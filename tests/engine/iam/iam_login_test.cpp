@@ -3,7 +3,7 @@
 
 #include "base/base64.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>
@@ -125,10 +125,10 @@ private slots:
 
     void aws_timestamp_formats_are_parsed() {
         for (const char* text : {"20240102T030405Z", "2024-01-02T03:04:05.000Z", "2024-01-02T10:04:05+07:00"})
-            QVERIFY2(iam::parse_timestamp(text) == signed_at, text);
-        QCOMPARE(iam::iso_time(signed_at + 678), "2024-01-02T03:04:05.678Z");
+            QVERIFY2(base::parse_timestamp(text) == signed_at, text);
+        QCOMPARE(base::iso_time(signed_at + 678), "2024-01-02T03:04:05.678Z");
         for (const char* text : {"", "yesterday", "2024-13-02T03:04:05Z"})
-            QVERIFY2(!iam::parse_timestamp(text), text);
+            QVERIFY2(!base::parse_timestamp(text), text);
     }
 
     void each_field_of_a_login_is_checked_even_without_a_secret() {
@@ -183,11 +183,11 @@ private slots:
     }
 
     void each_field_of_a_timestamp_has_its_range() {
-        QCOMPARE(iam::parse_timestamp("1999-12-31T23:59:60Z").value(),
-                 iam::parse_timestamp("2000-01-01").value());
+        QCOMPARE(base::parse_timestamp("1999-12-31T23:59:60Z").value(),
+                 base::parse_timestamp("2000-01-01").value());
         for (const std::string rest : {"1", "01T25:00:00Z", "01T24:00:01Z", "01T00:60:00Z", "01T00:00:61Z",
                                        "01T00:0:00Z", "01T00:00:00Zx"})
-            QVERIFY2(!iam::parse_timestamp("2000-01-" + rest), rest.c_str());
+            QVERIFY2(!base::parse_timestamp("2000-01-" + rest), rest.c_str());
     }
 };
 

@@ -3,7 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "services/aws_sdk/service_call.h"
 
 #include <algorithm>
@@ -38,7 +38,7 @@ std::string_view region_title(std::string_view region) {
 }
 
 std::string alarm_message_time(base::TimestampMs time) {
-    return iam::iso_time(time).substr(0, 23) + "+0000";
+    return base::iso_time(time).substr(0, 23) + "+0000";
 }
 
 /// Unlike the API, a message writes the members of a dimension in lower case.

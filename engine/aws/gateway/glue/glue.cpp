@@ -4,7 +4,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "aws/gateway/store/account_store.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -26,8 +26,8 @@ std::size_t count_in_region(const Call& call, const Map& resources) {
 template <class Out>
 Out with_attributes(Out out, const GlueResource& resource) {
     if (!resource.description.empty()) out.description = resource.description;
-    out.created_time = iam::iso_time(resource.created);
-    out.updated_time = iam::iso_time(resource.updated);
+    out.created_time = base::iso_time(resource.created);
+    out.updated_time = base::iso_time(resource.updated);
     return out;
 }
 

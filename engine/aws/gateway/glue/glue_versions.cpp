@@ -3,7 +3,7 @@
 #include "aws/gateway/glue/registration.h"
 #include "aws/gateway/service.h"
 #include "base/utf8.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "serde/schema/schema.h"
 
 #include <algorithm>
@@ -21,7 +21,7 @@ Out describe_version(const GlueSchema& schema, const GlueVersion& version, Out o
     out.schema_arn = schema.arn;
     out.schema_version_id = version.id;
     out.status = version.status();
-    out.created_time = iam::iso_time(version.created);
+    out.created_time = base::iso_time(version.created);
     return out;
 }
 
@@ -154,7 +154,7 @@ JsonObject query_metadata(Call& call, const aws::glue::QuerySchemaVersionMetadat
         if (!filters.empty() &&
             std::ranges::none_of(filters, [&](const auto& it) { return metadata_matches(it, *pair); }))
             continue;
-        const std::string created = iam::iso_time(pair->created);
+        const std::string created = base::iso_time(pair->created);
         if (!by_key.emplace(pair->key, aws::glue::MetadataInfo{pair->value, created}).second)
             by_key[pair->key].other_metadata_value_list.edit().push_back({pair->value, created});
     }

@@ -9,7 +9,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "base/properties.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -212,7 +212,7 @@ NamedResource new_resource(const Call& call, std::string_view type, NamedResourc
         throw_bad_request(
             {}, fmt::format("The quota is {} resources of the type {}. Delete one first.", quota, type));
     resource.arn = call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid()));
-    resource.creation_time = iam::iso_time(call.now);
+    resource.creation_time = base::iso_time(call.now);
     ResourceTags tags;
     call.read("tags", tags);
     add_resource_tags(call, resource.tags, tags);

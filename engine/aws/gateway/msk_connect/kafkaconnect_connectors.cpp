@@ -8,7 +8,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -230,7 +230,7 @@ typename Request::Response start_operation(const Call& call, const Request& in,
     operation.arn =
         fmt::format("arn:aws:kafkaconnect:{}:{}:connector-operation/{}/{}/{}", iam::region_of(connector.arn),
                     iam::account_id, connector.name, connector.id(), random_uuid());
-    operation.creation_time = iam::iso_time(call.now);
+    operation.creation_time = base::iso_time(call.now);
     begin_connector_operation(connector, operation);
     return {.connector_arn = connector.arn, .connector_operation_arn = operation.arn};
 }

@@ -1,7 +1,7 @@
 #include "aws/gateway/msk_connect/lifecycle.h"
 
 #include "aws/gateway/msk_connect/worker_settings.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 
@@ -22,7 +22,7 @@ std::string attempt_key(const Connector& connector) {
 
 void end_connector_operation(Connector& connector, Progress result, base::TimestampMs now) {
     connector.operations.back().progress = result;
-    connector.operations.back().end_time = iam::iso_time(now);
+    connector.operations.back().end_time = base::iso_time(now);
 }
 
 void fail_connector(Connector& connector, const Problem& cause, base::TimestampMs now) {

@@ -8,7 +8,7 @@
 #include "aws/gateway/upstream/broker_log_delivery.h"
 #include "base/utf8.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "kafka/records/codec.h"
 
 #include <fmt/format.h>
@@ -41,7 +41,7 @@ base::Result<> deliver_to_log_group(AwsGateway& gateway, const Connector& connec
 
 base::Result<> deliver_to_bucket(AwsGateway& gateway, const Connector& connector, WorkerEvents events) {
     const std::string root = log_delivery_folder(gateway.options().folder, connector.logs),
-                      time = iam::amz_time(events[0].time_ms);
+                      time = base::amz_time(events[0].time_ms);
     if (root.empty())
         return base::Error(base::ErrorCategory::invalid_argument, "The bucket or the prefix is invalid.");
     // The name comes from the first event, so that a delivery after a crash overwrites the same object.

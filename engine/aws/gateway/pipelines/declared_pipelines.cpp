@@ -7,7 +7,7 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -50,7 +50,7 @@ JsonObject declaration_of(const EventSourceMapping& mapping) {
     base::merge(request, to_json(mapping.settings));
     request.erase("EventSourceArn");
     if (mapping.settings.starting_position == "AT_TIMESTAMP")
-        request["StartingPositionTimestamp"] = iam::iso_time(mapping.start_ms);
+        request["StartingPositionTimestamp"] = base::iso_time(mapping.start_ms);
     make_at(request, declared_group) = mapping.group;
     if (!mapping.schema_registry.uri.empty())
         make_at(request, "AmazonManagedKafkaEventSourceConfig.SchemaRegistryConfig") =

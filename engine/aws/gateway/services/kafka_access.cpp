@@ -4,7 +4,7 @@
 #include "aws/gateway/service.h"
 #include "aws/msk/description.h"
 #include "aws/types/kafka.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -115,7 +115,7 @@ aws::kafka::CreateVpcConnection::Response create_connection(Call& call,
     resolve_network(call, connection.subnets, connection.security_groups);
     connection.arn =
         call.arn("kafka", fmt::format("vpc-connection/{}/{}/{}-1", iam::account_id, name, random_uuid()));
-    connection.creation_time = iam::iso_time(call.now);
+    connection.creation_time = base::iso_time(call.now);
     call.store().msk.connections[connection.arn] = connection;
     return {.vpc_connection_arn = connection.arn,
             .state = "CREATING",

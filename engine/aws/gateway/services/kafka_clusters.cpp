@@ -8,7 +8,7 @@
 #include "aws/types/kafka.h"
 #include "base/text.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "session/local/security/approval_scan.h"
 
 #include <algorithm>
@@ -318,7 +318,7 @@ Cluster& add_cluster_entry(const Call& call, const std::string& name, msk::Clust
     Cluster& cluster = call.store().msk.clusters[arn];
     cluster.info.arn = arn;
     cluster.info.name = name;
-    cluster.info.creation_time = iam::iso_time(call.now);
+    cluster.info.creation_time = base::iso_time(call.now);
     cluster.info.current_version = 'K' + random_id(13);
     if (serverless)
         cluster.info.serverless.emplace();

@@ -5,7 +5,7 @@
 #include "aws/types/kafka.h"
 #include "base/assert.h"
 #include "base/base64.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -71,7 +71,7 @@ void add_revision(const Call& call, Configuration& configuration, const std::str
         throw_bad_request("arn",
                           fmt::format("A configuration can have at most {} revisions.", max_revisions));
     revisions.push_back(
-        {std::ssize(revisions) + 1, iam::iso_time(call.now), description, encode_blob(properties)});
+        {std::ssize(revisions) + 1, base::iso_time(call.now), description, encode_blob(properties)});
 }
 
 auto handle_create_configuration(Call& call, const aws::kafka::CreateConfiguration& in) {
@@ -152,7 +152,7 @@ Configuration& create_configuration(const Call& call, const aws::kafka::CreateCo
     Configuration& configuration = all[arn];
     configuration.arn = arn;
     configuration.name = in.name;
-    configuration.creation_time = iam::iso_time(call.now);
+    configuration.creation_time = base::iso_time(call.now);
     configuration.description = *in.description;
     configuration.kafka_versions = *in.kafka_versions;
     add_revision(call, configuration, *in.description,

@@ -6,7 +6,7 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/types/kafka.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -76,7 +76,7 @@ aws::kafka::CreateReplicator::Response create_replicator(Call& call, const aws::
     replicator.role_arn = check_service_role(call, replicator.requested_role_arn, msk_service_principal,
                                              replicator.arn, "serviceExecutionRoleArn");
     replicator.description = *in.description;
-    replicator.creation_time = iam::iso_time(call.now);
+    replicator.creation_time = base::iso_time(call.now);
     replicator.current_version = 'K' + random_id(13);
     call.read("logDelivery", replicator.log_delivery);
     call.store().msk.replicators[replicator.arn] = replicator;

@@ -6,7 +6,7 @@
 #include "aws/msk/cost_report.h"
 #include "aws/types/riparium.h"
 #include "base/assert.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <fmt/format.h>
 
@@ -49,7 +49,7 @@ void put_rate(Call& call, const aws::riparium::PutRate& in) {
     if (*rate < 0 || *rate > 1e6)
         throw_api_error("ValidationException", "A rate must be between 0 and 1,000,000.");
     RateTable& table = call.store().rates;
-    table.date = iam::iso_time(call.now).substr(0, 10);
+    table.date = base::iso_time(call.now).substr(0, 10);
     table.prices.erase(item);
     if (rate.is_set()) table.prices[item] = *rate;
 }

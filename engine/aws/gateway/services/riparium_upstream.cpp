@@ -4,7 +4,7 @@
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/types/riparium.h"
 #include "base/utf8.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "kafka/records/codec.h"
 #include "services/aws_sdk/service_call.h"
 
@@ -119,7 +119,7 @@ aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& 
     for (aws_sdk::XmlEntry& object : listed_entries(xml, "Contents"))
         objects.push_back({.key = name_in(object, "Key"),
                            .size = leading_number(object["Size"]),
-                           .time = iam::parse_timestamp(object["LastModified"]).value_or(0)});
+                           .time = base::parse_timestamp(object["LastModified"]).value_or(0)});
     aws::riparium::ObjectList out{.prefixes = prefixes, .objects = objects};
     if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
         out.next_token = base::as_utf8(token);

@@ -7,7 +7,7 @@
 #include "base/enum_names.h"
 #include "base/utf8.h"
 #include "kafka/iam/sigv4.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <fmt/format.h>
 
@@ -144,7 +144,7 @@ void BrokerLogDelivery::report(const std::string& destination, const std::string
 }
 
 std::string log4j_time(base::TimestampMs time_ms) {
-    const std::string time = iam::iso_time(time_ms);
+    const std::string time = base::iso_time(time_ms);
     return fmt::format("{} {},{}", time.substr(0, 10), time.substr(11, 8), time.substr(20, 3));
 }
 

@@ -4,7 +4,7 @@
 #include "base/json/literals.h"
 #include "base/json/members.h"
 #include "base/text.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <fmt/format.h>
 
@@ -140,8 +140,8 @@ std::string build_failure_record(const EventSource& source, EventRecords records
         ranges[partition_label(partition)] =
             base::JsonObject{{"firstRecordOffset", std::to_string(group[0]->offset)},
                              {"lastRecordOffset", std::to_string(group.back()->offset)},
-                             {"firstRecordTimestamp", iam::iso_time(group[0]->timestamp)},
-                             {"lastRecordTimestamp", iam::iso_time(group.back()->timestamp)}};
+                             {"firstRecordTimestamp", base::iso_time(group[0]->timestamp)},
+                             {"lastRecordTimestamp", base::iso_time(group.back()->timestamp)}};
     base::JsonObject batch{{"batchSize", records.size()},
                            {"bootstrapServers", source.bootstrap_servers},
                            {"payloadSize", event.size()},
@@ -154,7 +154,7 @@ std::string build_failure_record(const EventSource& source, EventRecords records
                                             {"approximateInvokeCount", context.invoke_count}}},
         {"responseContext", nullptr},
         {"version", "1.0"},
-        {"timestamp", iam::iso_time(context.time)},
+        {"timestamp", base::iso_time(context.time)},
         {"KafkaBatchInfo", batch}};
     if (context.invoke_count > 0)
         document["responseContext"] = base::JsonObject{

@@ -4,7 +4,7 @@
 #include "features/pipelines/lambda/event_filter.h"
 #include "features/pipelines/lambda/mapping_problems.h"
 #include "features/pipelines/topic_lookup.h"
-#include "kafka/iam/times.h"
+#include "base/times.h"
 #include "platform/thread.h"
 
 #include <algorithm>
@@ -24,7 +24,7 @@ constexpr std::string_view kafka_destination_scheme = "kafka://";
 
 /// Lambda's name for a failure record in S3.
 std::string failure_object_key(const std::string& uuid, base::TimestampMs now) {
-    std::string time = iam::iso_time(now).substr(0, 19), day = time.substr(0, 10);
+    std::string time = base::iso_time(now).substr(0, 19), day = time.substr(0, 10);
     std::ranges::replace(time, ':', '.');
     std::ranges::replace(day, '-', '/');
     return fmt::format("aws/lambda/{}/{}/{}-{}", uuid, day, time, new_request_id());

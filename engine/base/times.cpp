@@ -1,11 +1,11 @@
-#include "kafka/iam/times.h"
+#include "base/times.h"
 
 #include <chrono>
 #include <fmt/format.h>
 
-namespace iam {
+namespace base {
 
-std::string iso_time(base::TimestampMs ms) {
+std::string iso_time(TimestampMs ms) {
     using namespace std::chrono;
     const sys_time<milliseconds> at{milliseconds(ms)};
     const year_month_day date(floor<days>(at));
@@ -15,14 +15,14 @@ std::string iso_time(base::TimestampMs ms) {
                        time.seconds().count(), time.subseconds().count());
 }
 
-std::string amz_time(base::TimestampMs ms) {
+std::string amz_time(TimestampMs ms) {
     std::string text = iso_time(ms);
     text.erase(text.find('.'));
     std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
     return text + 'Z';
 }
 
-std::optional<base::TimestampMs> parse_timestamp(std::string_view text) {
+std::optional<TimestampMs> parse_timestamp(std::string_view text) {
     bool sound = true;
     const auto skip = [&](char c) {
         const bool there = text.starts_with(c);
@@ -57,4 +57,4 @@ std::optional<base::TimestampMs> parse_timestamp(std::string_view text) {
                                                                   : std::nullopt;
 }
 
-} // namespace iam
+} // namespace base

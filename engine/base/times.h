@@ -7,13 +7,13 @@
 #include <string>
 #include <string_view>
 
-namespace iam {
+namespace base {
 
 /// Formats a time as "2024-01-02T03:04:05.678Z".
-std::string iso_time(base::TimestampMs ms);
+std::string iso_time(TimestampMs ms);
 /// Formats a time as "20240102T030405Z", the form used in signatures.
-std::string amz_time(base::TimestampMs ms);
+std::string amz_time(TimestampMs ms);
 /// Parses either format. An offset ("+07:00") is allowed, and the fraction or the whole time can be omitted.
-std::optional<base::TimestampMs> parse_timestamp(std::string_view text);
+std::optional<TimestampMs> parse_timestamp(std::string_view text);
 
-} // namespace iam
+} // namespace base
