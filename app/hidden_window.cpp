@@ -1,10 +1,10 @@
 #include "app/hidden_window.h"
 
-#include "ui/shell/background.h"
-#include "ui/shell/main_window.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/sockets.h"
+#include "ui/shell/background.h"
+#include "ui/shell/main_window.h"
 
 #include <QCryptographicHash>
 #include <QEvent>
@@ -37,18 +37,18 @@ std::optional<std::string> socketAddress(const QString& document) {
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::RuntimeLocation);
     const QByteArray path = QFile::encodeName(folder + u"/riparium-"_s + name + u".sock"_s);
     if (folder.isEmpty() || !platform::fits_local_address(path.toStdString())) return std::nullopt;
-return path.toStdString();
+    return path.toStdString();
 }
 
 platform::Descriptor openDatagramSocket() {
-return platform::open_local_socket(platform::LocalSocketType::nonblocking_datagram);
+    return platform::open_local_socket(platform::LocalSocketType::nonblocking_datagram);
 }
 
 /// Returns true if a process listens at `address` and received `message`. An empty message only probes.
 bool sendTo(const std::string& address, const QByteArray& message) {
     const platform::Descriptor socket = openDatagramSocket();
-if (!socket || !platform::connect_local(socket.get(), address)) return false;
-return message.isEmpty() || platform::send_text(socket.get(), message.toStdString()) == message.size();
+    if (!socket || !platform::connect_local(socket.get(), address)) return false;
+    return message.isEmpty() || platform::send_text(socket.get(), message.toStdString()) == message.size();
 }
 
 } // namespace
@@ -67,7 +67,7 @@ struct HiddenWindow::Listener {
     explicit Listener(const std::string& at) : address(at), socket(openDatagramSocket()) {
         platform::remove_file(address); // Remove a stale socket left by a killed process.
         if (socket && platform::bind_local(socket.get(), address))
-notifier = std::make_unique<QSocketNotifier>(socket.get(), QSocketNotifier::Read);
+            notifier = std::make_unique<QSocketNotifier>(socket.get(), QSocketNotifier::Read);
     }
     ~Listener() {
         if (notifier) platform::remove_file(address);

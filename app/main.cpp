@@ -2,7 +2,6 @@
 
 #include "app/account.h"
 #include "app/contexts.h"
-#include "platform/crash_handler.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keyring.h"
@@ -12,6 +11,7 @@
 #include "app/shell.h"
 #include "aws/types/riparium.h"
 #include "base/log.h"
+#include "platform/crash_handler.h"
 #include "platform/shutdown.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"

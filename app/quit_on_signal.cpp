@@ -1,7 +1,7 @@
 #include "app/quit_on_signal.h"
 
-#include "platform/shutdown.h"
 #include "platform/descriptor.h"
+#include "platform/shutdown.h"
 #include "platform/signals.h"
 
 #include <QCoreApplication>
@@ -23,7 +23,7 @@ void on_quit_signal(int) {
 
 void quitOnSignal(QObject* parent) {
     quit_event = platform::open_event().release();
-if (quit_event < 0) return;
+    if (quit_event < 0) return;
 
     auto* notifier = new QSocketNotifier(quit_event, QSocketNotifier::Read, parent);
     QObject::connect(notifier, &QSocketNotifier::activated, parent, [notifier] {
@@ -31,7 +31,8 @@ if (quit_event < 0) return;
         // Avoid quit(), which lets the windows ask for confirmation.
         QCoreApplication::exit(0);
     });
-    for (const int signal : platform::termination_signals()) platform::handle_signal(signal, on_quit_signal, {.restarts_calls = true});
+    for (const int signal : platform::termination_signals())
+        platform::handle_signal(signal, on_quit_signal, {.restarts_calls = true});
 }
 
 } // namespace app

@@ -1,5 +1,8 @@
 #include "app/sessions.h"
 
+#include "platform/descriptor.h"
+#include "platform/process.h"
+#include "platform/sockets.h"
 #include "session/local/cluster_deletion.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/control_socket.h"
@@ -10,9 +13,6 @@
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "ui/core/bridge/run_in_pool.h"
-#include "platform/descriptor.h"
-#include "platform/process.h"
-#include "platform/sockets.h"
 
 #include <QFileInfo>
 

@@ -1,10 +1,10 @@
 #include "app/ctl/cluster_runner.h"
 #include "api/commands/lifecycle_commands.h"
 #include "base/json/members.h"
+#include "platform/descriptor.h"
 #include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
-#include "platform/descriptor.h"
 
 #include <boost/json.hpp>
 
@@ -12,7 +12,7 @@ namespace ctl {
 
 ClusterRunner::ClusterRunner(const api::ClusterLayout& layout, const local::EmbeddedOptions& options)
     : update_event_(platform::open_event()), session_(layout, options) {
-session_.set_wake([this] { platform::set_event(update_fd()); });
+    session_.set_wake([this] { platform::set_event(update_fd()); });
 }
 
 ClusterRunner::~ClusterRunner() {
@@ -70,6 +70,5 @@ std::string ClusterRunner::ready_line() const {
     }
     return base::json_text(line);
 }
-
 
 } // namespace ctl

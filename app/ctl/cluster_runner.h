@@ -2,8 +2,8 @@
 // Runs an embedded cluster in this process. Use it from one thread, which can poll() for updates.
 
 #include "base/result.h"
-#include "session/local/embedded_cluster.h"
 #include "platform/descriptor.h"
+#include "session/local/embedded_cluster.h"
 
 #include <algorithm>
 #include <map>
@@ -49,6 +49,5 @@ private:
     api::ClusterRow row_;
     std::map<std::int32_t, api::BrokerRow> brokers_;
 };
-
 
 } // namespace ctl

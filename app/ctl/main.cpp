@@ -1,9 +1,9 @@
 // Entry point of ripariumctl, which runs clusters, injects faults and manages topics. It links no Qt.
 
-#include "platform/crash_handler.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "platform/crash_handler.h"
 #include "platform/signals.h"
 
 #include <csignal>

@@ -51,7 +51,9 @@ std::string_view hint_for(ErrorCode code) {
 std::string ask(const std::string& prompt) {
     // The prompt goes to the terminal that provides the reply, even if standard error is redirected.
     std::ofstream terminal;
-    if (const char* path = platform::terminal_path(platform::standard_input); path && !platform::is_terminal(platform::standard_error)) terminal.open(path);
+    if (const char* path = platform::terminal_path(platform::standard_input);
+        path && !platform::is_terminal(platform::standard_error))
+        terminal.open(path);
     (terminal.is_open() ? terminal : std::cerr) << printable_lines(prompt) << std::flush;
     std::string response;
     std::getline(std::cin, response);
@@ -70,7 +72,6 @@ std::string take_selection_line(const Invocation& call) {
     const std::string text = std::exchange(taken, true) ? "" : implicit_selection_text(call);
     return text.empty() ? text : text + '\n';
 }
-
 
 } // namespace
 
@@ -138,7 +139,9 @@ bool write_stdout(std::string_view text) {
 }
 
 int print(std::string_view text) {
-    const bool written = platform::is_terminal(platform::standard_output) ? write_stdout(printable_lines(text)) : write_stdout(text);
+    const bool written = platform::is_terminal(platform::standard_output)
+                             ? write_stdout(printable_lines(text))
+                             : write_stdout(text);
     return written ? 0 : exit_failed;
 }
 int print_json(const boost::json::value& value) {
@@ -183,7 +186,7 @@ void announce_context(const Invocation& call) {
 std::string read_secret(const std::string& prompt) {
     std::string line;
     const bool has_asked = platform::with_hidden_input([&] { line = ask(prompt); });
-if (!has_asked) std::getline(std::cin, line);
+    if (!has_asked) std::getline(std::cin, line);
     if (line.ends_with('\r')) line.pop_back();
     return line;
 }

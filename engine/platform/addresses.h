@@ -1,7 +1,6 @@
 #pragma once
 // IP addresses and name lookups. Any thread.
 
-
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -11,19 +10,18 @@
 namespace platform {
 
 struct SocketAddress {
- std::string host; ///< A numeric address.
- std::uint16_t port = 0;
+    std::string host; ///< A numeric address.
+    std::uint16_t port = 0;
 };
 
 enum class SocketEnd { local, remote };
 
 struct ResolvedHost {
- std::vector<std::string> addresses; ///< Numeric, in the system's order of preference.
- std::string failure; ///< Empty after a success, and if the name is merely unknown.
+    std::vector<std::string> addresses; ///< Numeric, in the system's order of preference.
+    std::string failure;                ///< Empty after a success, and if the name is merely unknown.
 };
 
 inline constexpr std::size_t ipv4_bytes = 4, ipv6_bytes = 16;
-
 
 /// Returns 0x7f000001 for "127.0.0.1".
 std::optional<std::uint32_t> parse_ipv4(const std::string& text);

@@ -8,5 +8,4 @@ namespace platform {
 /// static lifetime. Also ignores SIGPIPE and SIGXFSZ, so that the failing write returns an error.
 void install_crash_handlers(const char* program);
 
-
 } // namespace platform

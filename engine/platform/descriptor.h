@@ -1,6 +1,6 @@
 #pragma once
-// Descriptors of files, pipes and sockets. Any thread. A failure leaves its cause in errno, and no call is repeated after EINTR.
-
+// Descriptors of files, pipes and sockets. Any thread. A failure leaves its cause in errno, and no call is
+// repeated after EINTR.
 
 #include <cstddef>
 #include <cstdint>
@@ -15,7 +15,6 @@ namespace platform {
 inline constexpr int standard_input = 0, standard_output = 1, standard_error = 2;
 /// A timeout that never expires.
 inline constexpr int no_timeout = -1;
-
 
 /// Returns 0, or -1 on failure. Prefer a Descriptor.
 int close_descriptor(int descriptor);
@@ -43,10 +42,9 @@ private:
 };
 
 struct Watch {
- int descriptor = -1; ///< A negative one is ignored.
- bool is_ready = false; ///< It has input, has ended or has failed.
+    int descriptor = -1;   ///< A negative one is ignored.
+    bool is_ready = false; ///< It has input, has ended or has failed.
 };
-
 
 /// Stops child processes (a browser, a file manager) from inheriting the descriptor and keeping it open.
 void close_on_exec(int descriptor);

@@ -45,7 +45,6 @@ bool is_own_server(const SocketAddress& local, const SocketAddress& remote);
 /// there.
 bool reaches_own_server(int socket);
 
-
 /// False in sandboxes without sock_diag. There, every client is a stranger and no server is this user's.
 bool can_identify_peers();
 

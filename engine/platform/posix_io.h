@@ -1,8 +1,8 @@
 #pragma once
 // Helpers for code that makes POSIX file calls itself. Any thread.
 
-#include "platform/disk.h"
 #include "platform/descriptor.h"
+#include "platform/disk.h"
 
 namespace platform {
 

@@ -1,5 +1,6 @@
 #pragma once
-// This process, and the children that share its terminal or its code. spawn.h starts other programs. Any thread, unless stated otherwise.
+// This process, and the children that share its terminal or its code. spawn.h starts other programs. Any
+// thread, unless stated otherwise.
 
 #include "platform/signals.h"
 
@@ -11,17 +12,17 @@
 namespace platform {
 
 struct ExitStatus {
- int pid = 0;
- int code = 0; ///< As in shells: 128 plus the signal's number if it was killed.
- bool was_killed = false;
+    int pid = 0;
+    int code = 0; ///< As in shells: 128 plus the signal's number if it was killed.
+    bool was_killed = false;
 };
 
 struct ForegroundChild {
- enum class Failure { none, no_descriptor, no_process, not_executed };
+    enum class Failure { none, no_descriptor, no_process, not_executed };
 
- int pid = -1;
- Failure failure = Failure::none;
- int error = 0; ///< An errno value.
+    int pid = -1;
+    Failure failure = Failure::none;
+    int error = 0; ///< An errno value.
 };
 
 inline constexpr int any_child = -1;
@@ -48,7 +49,8 @@ void call_at_exit(void (*handler)(int, void*));
 /// REQUIRES: no other thread is running.
 int fork_process();
 
-/// Makes a new child receive SIGTERM when the thread that started it ends. Exits with code 1 if `parent` has already ended. Async-signal-safe.
+/// Makes a new child receive SIGTERM when the thread that started it ends. Exits with code 1 if `parent` has
+/// already ended. Async-signal-safe.
 void terminate_with_parent(int parent);
 
 /// Starts a session whose ID is this process's, and disconnects standard input and output.
@@ -60,7 +62,8 @@ int process_group_of(int pid);
 /// Kills the processes of a session, except the leaders of its groups.
 void kill_session_members(int session);
 
-/// Starts a command with this process's streams and environment, and the signal mask `mask`. See also terminate_with_parent().
+/// Starts a command with this process's streams and environment, and the signal mask `mask`. See also
+/// terminate_with_parent().
 ForegroundChild spawn_in_foreground(const std::vector<std::string>& words, const Signals& mask);
 
 /// Waits until the child has ended, and releases its ID.

@@ -2,9 +2,9 @@
 // (decision 0075). One thread at a time.
 #pragma once
 
+#include "base/result.h"
 #include "platform/descriptor.h"
 #include "platform/spawn.h"
-#include "base/result.h"
 
 #include <optional>
 

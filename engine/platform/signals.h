@@ -1,6 +1,6 @@
 #pragma once
-// Signals, beyond what <csignal> offers in standard C++. Handlers apply to the process. A mask applies to the calling thread, and to threads that it starts later.
-
+// Signals, beyond what <csignal> offers in standard C++. Handlers apply to the process. A mask applies to the
+// calling thread, and to threads that it starts later.
 
 #include <chrono>
 #include <csignal>
@@ -15,15 +15,14 @@ extern const int sighup, sigquit, sigpipe, sigchld, sigkill, sigstop, sigcont, s
 using Signals = std::vector<int>;
 
 struct ReceivedSignal {
- int number = 0;
- bool is_from_terminal = false; ///< Then the whole foreground process group has received it.
+    int number = 0;
+    bool is_from_terminal = false; ///< Then the whole foreground process group has received it.
 };
 
 struct HandlerOptions {
- bool restarts_calls = false; ///< Otherwise a blocking call fails with EINTR.
- bool once = false; ///< A second signal has the default effect.
+    bool restarts_calls = false; ///< Otherwise a blocking call fails with EINTR.
+    bool once = false;           ///< A second signal has the default effect.
 };
-
 
 /// Returns a name such as "TERM".
 const char* signal_name(int signal);

@@ -1,5 +1,7 @@
 #pragma once
-// Socket operations that Asio lacks, or that run without an event loop. Any thread. A failure is false, -1 or an empty value, with its cause in errno. Transfers return their number of bytes, and are not repeated after EINTR. Child processes inherit no socket that is opened here.
+// Socket operations that Asio lacks, or that run without an event loop. Any thread. A failure is false, -1 or
+// an empty value, with its cause in errno. Transfers return their number of bytes, and are not repeated after
+// EINTR. Child processes inherit no socket that is opened here.
 
 #include "platform/descriptor.h"
 
@@ -14,8 +16,8 @@ namespace platform {
 
 /// It has no initialisers, so that an array of them costs nothing on the data path.
 struct SendPart {
- const void* data;
- std::size_t size;
+    const void* data;
+    std::size_t size;
 };
 
 inline constexpr std::size_t max_send_parts = 128;
@@ -23,12 +25,12 @@ inline constexpr std::size_t max_send_parts = 128;
 enum class LocalSocketType { stream, nonblocking_stream, nonblocking_datagram };
 
 struct LocalPeer {
- int pid = 0;
- unsigned user = 0;
+    int pid = 0;
+    unsigned user = 0;
 };
 
-
-/// Sends up to max_send_parts with one call, without waiting or SIGPIPE. `more_follows` holds back a partial packet.
+/// Sends up to max_send_parts with one call, without waiting or SIGPIPE. `more_follows` holds back a partial
+/// packet.
 std::ptrdiff_t send_parts(int socket, std::span<const SendPart> parts, bool more_follows = false);
 
 /// Sends from the page cache without a copy. Returns 0 at the end of the file.

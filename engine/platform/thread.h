@@ -1,7 +1,6 @@
 #pragma once
 // The name, priority and CPU time of the calling thread. Failures are ignored.
 
-
 #include <chrono>
 #include <functional>
 #include <string_view>

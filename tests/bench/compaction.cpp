@@ -3,8 +3,8 @@
 
 #include "kafka/storage/compaction/compaction.h"
 #include "kafka/records/builder.h"
-#include "platform/posix_disk.h"
 #include "kafka/storage/log.h"
+#include "platform/posix_disk.h"
 
 #include "base/rng.h"
 

@@ -8,9 +8,9 @@
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/bytes.h"
+#include "base/times.h"
 #include "kafka/iam/policy_lint.h"
 #include "kafka/iam/sigv4.h"
-#include "base/times.h"
 
 #include <cmath>
 

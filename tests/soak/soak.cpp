@@ -1,8 +1,8 @@
 // Sends random input to the window over a real cluster under load and faults, for SOAK_SECONDS (default: one
 // hour). The process must not crash and its memory must stay bounded. SOAK_SEED repeats the same input.
 
-#include "platform/crash_handler.h"
 #include "app/sessions.h"
+#include "platform/crash_handler.h"
 #include "soak/load.h"
 #include "soak/memory.h"
 #include "soak/supervisor.h"

@@ -1,6 +1,7 @@
 #include "ui/shell/status_line.h"
 
 #include "api/rows/layout.h"
+#include "platform/resources.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
@@ -11,7 +12,6 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 #include "ui/features/faults/problems_dock.h"
-#include "platform/resources.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -195,10 +195,10 @@ void StatusLine::updateClockAndUsage() {
 
 std::optional<StatusLine::Usage> StatusLine::usage() {
     const auto resident = platform::resident_bytes();
-const auto cpu = platform::process_cpu_usage();
-if (!resident || !cpu) return std::nullopt;
+    const auto cpu = platform::process_cpu_usage();
+    if (!resident || !cpu) return std::nullopt;
 
-return Usage{*resident, static_cast<double>(cpu->user_us + cpu->system_us) / 1e6};
+    return Usage{*resident, static_cast<double>(cpu->user_us + cpu->system_us) / 1e6};
 }
 
 } // namespace ui

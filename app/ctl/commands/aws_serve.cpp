@@ -55,7 +55,7 @@ int aws_serve(const Invocation& call) {
     base::log::start(level.value_or(base::log::Level::info));
     // Block these signals before any thread starts, so that only this thread receives them.
     const platform::Signals ends = platform::termination_signals();
-platform::block_signals(ends);
+    platform::block_signals(ends);
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return report_failure(opened.error().detail);
@@ -64,7 +64,8 @@ platform::block_signals(ends);
     });
     const int number = platform::wait_for_signal(ends);
     platform::begin_shutdown();
-    base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters", platform::signal_name(number));
+    base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters",
+                    platform::signal_name(number));
     return 0;
 }
 

@@ -7,8 +7,8 @@
 #include "app/ctl/records/record_text.h"
 #include "app/ctl/table.h"
 #include "kafka/client/group_reader.h"
-#include "serde/filter.h"
 #include "platform/signals.h"
+#include "serde/filter.h"
 
 #include <csignal>
 #include <fmt/format.h>

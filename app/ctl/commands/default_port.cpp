@@ -6,9 +6,9 @@
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/table.h"
 #include "io/net/address.h"
+#include "platform/descriptor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/node_list.h"
-#include "platform/descriptor.h"
 
 #include <thread>
 

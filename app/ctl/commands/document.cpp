@@ -9,9 +9,9 @@
 #include "app/ctl/output.h"
 #include "app/ctl/scenarios/scenario.h"
 #include "app/ctl/table.h"
+#include "platform/descriptor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/iam_section.h"
-#include "platform/descriptor.h"
 
 #include <algorithm>
 #include <boost/json.hpp>

@@ -20,9 +20,9 @@
 #include "metrics/documents.h"
 #include "metrics/exposition.h"
 #include "metrics/external_metrics.h"
-#include "session/local/topology/node_list.h"
 #include "platform/descriptor.h"
 #include "platform/terminal.h"
+#include "session/local/topology/node_list.h"
 
 #include <boost/json/serialize.hpp>
 #include <cmath>
@@ -341,7 +341,7 @@ int top(const Invocation& call) {
                             "LeaderCount", "UnderReplicatedPartitions", "CpuIdle", "KafkaDataLogsDiskUsed"},
                            SIZE_MAX);
         const auto screen = platform::terminal_size(platform::standard_output);
-const std::size_t max_rows = live && screen
+        const std::size_t max_rows = live && screen
                                          ? static_cast<std::size_t>(std::max<std::int64_t>(
                                                1, (screen->rows - std::ranges::count(page, '\n')) / 3 - 2))
                                          : SIZE_MAX;
@@ -351,7 +351,7 @@ const std::size_t max_rows = live && screen
                       {"SumOffsetLag", "MaxOffsetLag", "EstimatedMaxTimeLag"}, max_rows);
         page += external ? external_footer(*external) : clients_table(response->clients, max_rows);
         if (!live) return print(page);
-const int columns = screen ? screen->columns : 0;
+        const int columns = screen ? screen->columns : 0;
         std::string lines = "\33[H\33[J"; // Clear the screen.
         for (const std::string& line : base::split(page, '\n')) {
             std::string_view rest = line;

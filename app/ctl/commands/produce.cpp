@@ -9,10 +9,10 @@
 #include "app/ctl/records/record_text.h"
 #include "app/ctl/table.h"
 #include "kafka/client/sequenced_produce.h"
-#include "session/admin/permissions.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
+#include "session/admin/permissions.h"
 
 #include <cerrno>
 #include <cstring>
@@ -123,14 +123,16 @@ public:
         do {
             const std::size_t size = text.size();
             text.resize(size + (64 << 10));
-            std::ptrdiff_t got = platform::read_some(platform::standard_input, text.data() + size, text.size() - size);
+            std::ptrdiff_t got =
+                platform::read_some(platform::standard_input, text.data() + size, text.size() - size);
             if (got < 0 && errno == EINTR)
                 got = 0;
             else if (got <= 0)
                 ended_ = true;
             if (got < 0) read_error_ = errno;
             text.resize(size + static_cast<std::size_t>(std::max<std::ptrdiff_t>(got, 0)));
-        } while (!ended_ && text.size() - before < enough && platform::wait_readable(platform::standard_input, 0) > 0);
+        } while (!ended_ && text.size() - before < enough &&
+                 platform::wait_readable(platform::standard_input, 0) > 0);
         return !ended_;
     }
     /// Returns whether input, or its end, arrives in time.
@@ -151,7 +153,7 @@ public:
         const char* folder = std::getenv("TMPDIR");
         std::string path = fmt::format("{}/riparium-input-XXXXXX", folder && *folder ? folder : "/tmp");
         const platform::Descriptor created = platform::create_unique_file(path);
-if (!created) return;
+        if (!created) return;
 
         file_.open(path, std::ios::in | std::ios::out | std::ios::binary);
         platform::remove_file(path);
@@ -346,7 +348,8 @@ int produce(const Invocation& call) {
     base::Rng rng = base::Rng::from_system();
     if (options->samples > 0)
         return sender.send_generated(options->samples, &rng) ? sender.report_total() : exit_failed;
-    if (platform::is_terminal(platform::standard_input)) std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
+    if (platform::is_terminal(platform::standard_input))
+        std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
 
     // A file can be read twice, so a wrong line in it leaves the topic unchanged.
     if (const auto start = platform::file_position(platform::standard_input); options->as_json && start) {

@@ -9,17 +9,17 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
+#include "platform/process.h"
 #include "platform/shutdown.h"
+#include "platform/signals.h"
+#include "platform/sockets.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/document.h"
-#include "platform/descriptor.h"
-#include "platform/files.h"
-#include "platform/process.h"
-#include "platform/signals.h"
-#include "platform/sockets.h"
 
 #include <array>
 #include <boost/json.hpp>
@@ -39,8 +39,8 @@ namespace {
 constexpr int exit_cannot_execute = 126, not_found = 127, signal_exit_base = 128;
 
 /// Signals forwarded to the command. The terminal sends stop and continue signals to both processes.
-const std::array forwarded_signals{SIGINT, SIGTERM, platform::sighup, platform::sigquit, platform::sigusr1, platform::sigusr2};
-
+const std::array forwarded_signals{
+    SIGINT, SIGTERM, platform::sighup, platform::sigquit, platform::sigusr1, platform::sigusr2};
 
 bool is_termination_signal(int signal) {
     return signal != platform::sigusr1 && signal != platform::sigusr2;
@@ -235,7 +235,6 @@ private:
 
 namespace {
 
-
 class CommandSupervisor {
 public:
     CommandSupervisor(ClusterProcess& host, int signals, const platform::Signals& before)
@@ -265,7 +264,9 @@ public:
 
 private:
     void poll_once(int input, bool reads_input) {
-        platform::Watch waits[] = {{signal_fd_}, {cluster_process_died_ ? -1 : cluster_process_.socket()}, {reads_input ? input : -1}};
+        platform::Watch waits[] = {{signal_fd_},
+                                   {cluster_process_died_ ? -1 : cluster_process_.socket()},
+                                   {reads_input ? input : -1}};
         if (terminating_ && platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers) &&
             command_pid_ > 0) {
             terminating_ = false;
@@ -292,9 +293,9 @@ private:
 
     void on_signal() {
         const auto received = platform::read_signal(signal_fd_);
-if (!received) return;
+        if (!received) return;
 
-const int signal = received->number;
+        const int signal = received->number;
         if (signal == platform::sigchld) return reap_children();
         if (signal == SIGTERM) { // An interactive command may survive the other signals on purpose.
             terminating_ = true;
@@ -310,8 +311,8 @@ const int signal = received->number;
 
     void reap_children() {
         while (const auto ended = platform::poll_child(platform::any_child)) {
-if (ended->pid == cluster_process_.pid()) cluster_process_.mark_exited();
-if (ended->pid == command_pid_) exit_code_ = ended->code;
+            if (ended->pid == cluster_process_.pid()) cluster_process_.mark_exited();
+            if (ended->pid == command_pid_) exit_code_ = ended->code;
         }
     }
 
@@ -330,9 +331,9 @@ int run(const Invocation& call) {
     if (!plan) return usage_error(plan.error().detail);
     // Block signals before creating anything that would need cleanup.
     platform::Signals handled{platform::sigchld};
-for (const int signal : forwarded_signals)
-if (!platform::is_signal_ignored(signal)) handled.push_back(signal);
-const platform::Signals before = platform::block_signals(handled);
+    for (const int signal : forwarded_signals)
+        if (!platform::is_signal_ignored(signal)) handled.push_back(signal);
+    const platform::Signals before = platform::block_signals(handled);
 
     if (const auto made = make_temporary_folder(*plan); !made) return report_failure(made.error().detail);
     ClusterProcess host(*plan);
@@ -407,7 +408,8 @@ void export_cluster_variables(const base::JsonObject& info) {
         if (info.contains(key)) platform::set_variable(variable, text(key).c_str());
     }
     if (info.contains("listeners"))
-        platform::set_variable("RIPARIUM_CLIENTS", (fs::path(text("data_dir")) / client_configs_folder).c_str());
+        platform::set_variable("RIPARIUM_CLIENTS",
+                               (fs::path(text("data_dir")) / client_configs_folder).c_str());
     for (const auto& [name, value] : base::object_at(info, "environment"))
         if (value.is_null())
             platform::unset_variable(std::string(name).c_str());
@@ -436,19 +438,20 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
 
 SpawnResult spawn_command(const std::vector<std::string>& words, const platform::Signals& mask) {
     using Failure = platform::ForegroundChild::Failure;
-const auto [pid, failure, reason] = platform::spawn_in_foreground(words, mask);
-if (failure == Failure::none) return {pid, 0};
+    const auto [pid, failure, reason] = platform::spawn_in_foreground(words, mask);
+    if (failure == Failure::none) return {pid, 0};
 
-if (failure == Failure::no_descriptor) return {-1, report_failure("no file descriptors left; raise 'ulimit -n'.")};
-if (failure == Failure::no_process) return {-1, report_failure(fmt::format("cannot start a process: {}.", std::strerror(reason)))};
-if (reason != ENOENT) {
+    if (failure == Failure::no_descriptor)
+        return {-1, report_failure("no file descriptors left; raise 'ulimit -n'.")};
+    if (failure == Failure::no_process)
+        return {-1, report_failure(fmt::format("cannot start a process: {}.", std::strerror(reason)))};
+    if (reason != ENOENT) {
         report_failure(fmt::format("{} cannot be run: {}.", words[0], std::strerror(reason)));
         return {-1, exit_cannot_execute};
     }
     report_failure(fmt::format("{}: command not found.", words[0]));
     return {-1, not_found};
 }
-
 
 void remove_temporary_cluster(const fs::path& folder) {
     std::error_code error;

@@ -7,10 +7,10 @@
 #include "app/ctl/commands/run.h"
 #include "app/ctl/output.h"
 #include "base/json/members.h"
-#include "platform/shutdown.h"
-#include "session/local/security/approval_scan.h"
 #include "platform/descriptor.h"
+#include "platform/shutdown.h"
 #include "platform/sockets.h"
+#include "session/local/security/approval_scan.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>

@@ -10,14 +10,14 @@
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "platform/descriptor.h"
 #include "platform/shutdown.h"
+#include "platform/signals.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 #include "session/local/topology/timings.h"
-#include "platform/descriptor.h"
-#include "platform/signals.h"
 
 #include <algorithm>
 #include <charconv>
@@ -173,8 +173,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
             if (const auto signal = platform::read_signal(signals); signal && !stopping) {
                 stopping = true;
                 platform::begin_shutdown();
-                base::log::info("app", "SIG{}: stopping the cluster",
-                                platform::signal_name(signal->number));
+                base::log::info("app", "SIG{}: stopping the cluster", platform::signal_name(signal->number));
                 runner.stop();
             }
         }

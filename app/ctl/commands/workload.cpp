@@ -7,11 +7,11 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "platform/descriptor.h"
 #include "platform/shutdown.h"
+#include "platform/signals.h"
 #include "services/workload/load_generators.h"
 #include "session/contexts/librdkafka_settings.h"
-#include "platform/descriptor.h"
-#include "platform/signals.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -208,7 +208,7 @@ int workload(const Invocation& call) {
         schema = std::move(*found);
     }
     // Block the signals before any thread starts that could receive them.
-const int signals = platform::open_signal_queue({SIGINT, SIGTERM});
+    const int signals = platform::open_signal_queue({SIGINT, SIGTERM});
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
 
     api::Feed feed;

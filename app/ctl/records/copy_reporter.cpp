@@ -29,10 +29,11 @@ std::string time_left_text(double seconds) {
 
 void catch_copy_interrupt(SecondInterrupt second) {
     for (const int signal : platform::termination_signals()) {
-// A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
-const bool once = second == SecondInterrupt::terminates && signal != platform::sighup;
-platform::handle_signal(signal, [](int) { copy_interrupted = true; }, {.restarts_calls = true, .once = once});
-}
+        // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
+        const bool once = second == SecondInterrupt::terminates && signal != platform::sighup;
+        platform::handle_signal(signal, [](int) { copy_interrupted = true; },
+                                {.restarts_calls = true, .once = once});
+    }
 }
 
 bool is_copy_interrupted() {

@@ -1,7 +1,7 @@
 #include "app/ctl/scenarios/application.h"
 
-#include "platform/process_group.h"
 #include "platform/process.h"
+#include "platform/process_group.h"
 #include "platform/signals.h"
 
 #include <csignal>

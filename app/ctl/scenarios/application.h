@@ -2,8 +2,8 @@
 // The user's application during a scenario, or a `background` step. Neither it nor its descendants outlive
 // this object. Use it from one thread; another one reads the output, so that the program never blocks on it.
 
-#include "platform/spawn.h"
 #include "base/result.h"
+#include "platform/spawn.h"
 
 #include <mutex>
 #include <optional>

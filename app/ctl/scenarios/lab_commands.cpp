@@ -8,13 +8,13 @@
 #include "app/ctl/table.h"
 #include "base/shell.h"
 #include "base/text.h"
+#include "platform/descriptor.h"
 #include "platform/private_files.h"
+#include "platform/process.h"
+#include "platform/spawn.h"
 #include "services/components/installer.h"
 #include "session/local/security/approval_store.h"
 #include "session/local/topology/address_registry.h"
-#include "platform/descriptor.h"
-#include "platform/process.h"
-#include "platform/spawn.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -110,8 +110,7 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
     const fs::path folder = fs::path(cluster->data_dir) / "lab";
     std::string script = fmt::format(
         "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
-        base::shell_quoted(platform::executable_path().parent_path().string()),
-        context_variable);
+        base::shell_quoted(platform::executable_path().parent_path().string()), context_variable);
     for (const auto& [name, value] : platform::current_environment())
         if (const auto old = before.extract(name); !old || old.mapped() != value)
             script += fmt::format("export {}={}\n", name, base::shell_quoted(value));

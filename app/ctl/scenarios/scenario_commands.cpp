@@ -12,12 +12,12 @@
 #include "app/ctl/scenarios/scenario_run.h"
 #include "app/ctl/scenarios/step_runner.h"
 #include "app/ctl/table.h"
-#include "platform/private_files.h"
-#include "services/components/jars/files.h"
-#include "session/local/security/approval_store.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
+#include "platform/private_files.h"
 #include "platform/spawn.h"
+#include "services/components/jars/files.h"
+#include "session/local/security/approval_store.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -208,7 +208,8 @@ int scenario_run(const Invocation& call) {
         call.has("--data-dir") ? use_running_cluster(call) : start_scenario_cluster(call, *scenarios);
     if (!cluster) return report_invalid(cluster.error());
     // A second run would heal the faults of the first, which could then pass.
-    const platform::Descriptor lock = platform::open_locked(cluster->data_dir, platform::LockMode::try_exclusive);
+    const platform::Descriptor lock =
+        platform::open_locked(cluster->data_dir, platform::LockMode::try_exclusive);
     if (!lock && errno == EWOULDBLOCK)
         return report_invalid({base::ErrorCategory::aborted,
                                "Another scenario is running on this cluster. Wait for it, or stop it."});

@@ -3,8 +3,8 @@
 #include "app/ctl/output.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "platform/process_group.h"
 #include "platform/process.h"
+#include "platform/process_group.h"
 #include "platform/signals.h"
 #include "platform/spawn.h"
 
@@ -74,7 +74,8 @@ base::Result<std::string> judge_output(const ScenarioStep& step, int code, const
 
 void catch_interrupts() {
     for (const int signal : {SIGINT, SIGTERM, platform::sigquit, platform::sighup})
-        if (std::signal(signal, [](int) { has_been_interrupted = true; }) == SIG_IGN && signal == platform::sighup)
+        if (std::signal(signal, [](int) { has_been_interrupted = true; }) == SIG_IGN &&
+            signal == platform::sighup)
             std::signal(signal, SIG_IGN);
 }
 

@@ -4,8 +4,8 @@
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/service.h"
 #include "base/text.h"
-#include "io/net/peer_user.h"
 #include "base/times.h"
+#include "io/net/peer_user.h"
 
 #include <charconv>
 #include <fmt/format.h>

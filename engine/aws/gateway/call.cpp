@@ -5,9 +5,9 @@
 #include "aws/gateway/service.h"
 #include "base/base64.h"
 #include "base/text.h"
+#include "base/times.h"
 #include "io/net/tls/secure_random.h"
 #include "kafka/iam/sigv4.h"
-#include "base/times.h"
 
 #include <algorithm>
 #include <charconv>

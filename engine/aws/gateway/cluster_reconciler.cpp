@@ -15,6 +15,8 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "kafka/metadata/configs/tiered_configs.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 #include "platform/private_files.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/control_socket.h"
@@ -25,9 +27,6 @@
 #include "session/local/tiered/offline_store.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
-#include "platform/descriptor.h"
-#include "platform/files.h"
-
 
 namespace gateway {
 namespace {
@@ -298,7 +297,8 @@ void ClusterReconciler::delete_cluster() {
         }
         platform::PosixDisk disk;
         auto lock = local::DataDir(disk, folder).lock();
-        if (!lock && platform::can_access(folder, platform::Access::write)) return; // An offline operation is using the folder.
+        if (!lock && platform::can_access(folder, platform::Access::write))
+            return; // An offline operation is using the folder.
         if (gateway_.options().host) gateway_.options().host({HostRequest::close, document, {}});
         session_->set_wake({});
         session_.reset();

@@ -2,15 +2,15 @@
 
 #include "base/base64.h"
 #include "base/json/members.h"
-#include "platform/helper_mark.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/uuid.h"
 #include "io/net/security_groups.h"
 #include "kafka/iam/sigv4.h"
-#include "services/components/child_process.h"
+#include "platform/helper_mark.h"
 #include "platform/spawn.h"
+#include "services/components/child_process.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -79,9 +79,10 @@ AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget&
     if (!placement) return placement.error();
 
     Invocation invocation{.request_id = new_request_id()};
-    platform::CommandLine command{platform::as_helper(platform::HelperKind::function, {"/bin/sh", "-c", target.command}),
-                              platform::current_environment(),
-                              {}};
+    platform::CommandLine command{
+        platform::as_helper(platform::HelperKind::function, {"/bin/sh", "-c", target.command}),
+        platform::current_environment(),
+        {}};
     // With the user's own AWS settings, the handler would call the real AWS.
     std::erase_if(command.environment,
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });

@@ -5,11 +5,11 @@
 #include "base/properties.h"
 #include "base/text.h"
 #include "features/schema_registry/registry_settings.h"
+#include "platform/spawn.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/files.h"
 #include "session/contexts/http_settings.h"
 #include "session/contexts/tls_material.h"
-#include "platform/spawn.h"
 
 #include <charconv>
 #include <fmt/format.h>

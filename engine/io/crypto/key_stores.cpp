@@ -1,8 +1,8 @@
 #include "io/crypto/key_stores.h"
 
-#include "platform/bundle.h"
 #include "base/utf8.h"
 #include "io/crypto/openssl.h"
+#include "platform/bundle.h"
 
 #include <algorithm>
 #include <cstring>

@@ -2,11 +2,11 @@
 #include "io/http/client.h"
 
 #include "base/assert.h"
-#include "platform/bundle.h"
-#include "platform/lazy_library.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
+#include "platform/bundle.h"
 #include "platform/descriptor.h"
+#include "platform/lazy_library.h"
 #include "platform/peers.h"
 #include "platform/sockets.h"
 #include "platform/thread.h"
@@ -215,7 +215,8 @@ private:
 
     /// Child processes must not inherit the socket.
     static curl_socket_t open_socket(void* transfer, curlsocktype, curl_sockaddr* address) {
-        const int socket = platform::open_native_socket(address->family, address->socktype, address->protocol);
+        const int socket =
+            platform::open_native_socket(address->family, address->socktype, address->protocol);
         const bool is_proxy = static_cast<Transfer*>(transfer)->request_.authority == Authority::proxy;
         if (socket < 0 || !is_proxy || platform::mark_as_proxy(socket)) return socket;
         platform::close_descriptor(socket);

@@ -2,7 +2,6 @@
 
 #include "platform/descriptor.h"
 
-
 #include <boost/asio/io_context.hpp>
 
 namespace net {

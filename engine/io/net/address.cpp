@@ -98,9 +98,9 @@ std::optional<Endpoint> first_endpoint_in_use(const AddressPlan& plan,
 std::optional<AddressParts> address_parts_of(const Endpoint& endpoint) {
     constexpr std::uint32_t loopback = 127;
     const auto address = platform::parse_ipv4(endpoint.host);
-if (!address) return {};
+    if (!address) return {};
 
-const std::uint32_t number = *address;
+    const std::uint32_t number = *address;
     const auto byte = [&](unsigned shift) { return static_cast<std::int32_t>((number >> shift) & 0xFFU); };
     if (number >> 24U != loopback || byte(16) == 0) return {};
     return AddressParts{byte(16), byte(8), byte(0)};

@@ -391,8 +391,8 @@ bool Channel::send_once() {
     if (!has_output()) return false;
     std::size_t attempted = 0;
     const std::ptrdiff_t n = tls_                        ? send_encrypted(attempted)
-                      : out_[out_head_].in_file() ? send_file(attempted)
-                                                  : send_memory(attempted);
+                             : out_[out_head_].in_file() ? send_file(attempted)
+                                                         : send_memory(attempted);
     if (n < 0 && errno == EINTR) return true;
     if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return false;
     if (n <= 0) {
@@ -418,14 +418,15 @@ std::ptrdiff_t Channel::send_memory(std::size_t& attempted) {
         attempted += segment.size;
     }
     const bool file_data_follows = count < waiting;
-return platform::send_parts(socket_->native_handle(), {vectors, count}, file_data_follows);
+    return platform::send_parts(socket_->native_handle(), {vectors, count}, file_data_follows);
 }
 
 /// Sends from the page cache with zero copies. Returns 0 if the file has been truncated.
 std::ptrdiff_t Channel::send_file(std::size_t& attempted) {
     const Segment& segment = out_[out_head_];
     attempted = segment.size;
-    return platform::send_from_file(socket_->native_handle(), segment.owner.file().descriptor, segment.position, segment.size);
+    return platform::send_from_file(socket_->native_handle(), segment.owner.file().descriptor,
+                                    segment.position, segment.size);
 }
 
 void Channel::on_bytes_sent(std::size_t bytes) {

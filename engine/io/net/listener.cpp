@@ -3,8 +3,8 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "io/net/channel.h"
-#include "platform/blackhole.h"
 #include "io/net/network_rules.h"
+#include "platform/blackhole.h"
 #include "platform/descriptor.h"
 #include "platform/sockets.h"
 

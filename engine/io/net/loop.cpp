@@ -47,8 +47,8 @@ private:
 
 void init_loop_thread(const std::string& name) {
     platform::set_thread_name(name);
-// Otherwise send_from_file() to a closed peer would kill the process.
-platform::block_signals({platform::sigpipe});
+    // Otherwise send_from_file() to a closed peer would kill the process.
+    platform::block_signals({platform::sigpipe});
 }
 
 } // namespace

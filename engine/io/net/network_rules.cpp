@@ -64,13 +64,13 @@ std::string text_of(const NetworkRule& rule) {
 
 std::optional<NetworkRules::Address> NetworkRules::address_of(const std::string& text) {
     const auto bytes = platform::parse_ip(text);
-if (bytes.empty()) return {};
+    if (bytes.empty()) return {};
 
-// An IPv4 address keeps the prefix ::ffff:0:0/96. An IPv6 address overwrites it.
-Address address{};
-address[10] = address[11] = 0xff;
-std::ranges::copy_backward(bytes, address.end());
-return address;
+    // An IPv4 address keeps the prefix ::ffff:0:0/96. An IPv6 address overwrites it.
+    Address address{};
+    address[10] = address[11] = 0xff;
+    std::ranges::copy_backward(bytes, address.end());
+    return address;
 }
 
 Result<NetworkRules::Entry> NetworkRules::entry_of(const NetworkRule& rule) {

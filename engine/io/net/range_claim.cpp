@@ -15,10 +15,10 @@ RangeClaim::RangeClaim(std::int32_t range) {
     // The bound socket is only a lock and carries no traffic. 127.N.255.1 is outside every AZ's subnet.
     constexpr std::uint32_t loopback = 127, claims = 255, first = 1;
     constexpr std::uint16_t port = 9093;
-    const std::uint32_t host = loopback << 24U | static_cast<std::uint32_t>(range) << 16U | claims << 8U | first;
+    const std::uint32_t host =
+        loopback << 24U | static_cast<std::uint32_t>(range) << 16U | claims << 8U | first;
     // If only 127.0.0.1 is available, bind fails with another error. No plan uses a range in that case.
-    acquired_ = platform::bind_ipv4(socket_, host, port) ||
-                errno != EADDRINUSE;
+    acquired_ = platform::bind_ipv4(socket_, host, port) || errno != EADDRINUSE;
 }
 
 RangeClaim::~RangeClaim() {

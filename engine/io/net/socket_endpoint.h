@@ -11,9 +11,9 @@ namespace net {
 
 /// One end of a socket. Only a connected one has a remote end.
 inline std::optional<Endpoint> socket_endpoint(int socket, platform::SocketEnd end) {
-const auto address = platform::socket_address(socket, end);
-if (!address) return std::nullopt;
-return Endpoint(address->host, address->port);
+    const auto address = platform::socket_address(socket, end);
+    if (!address) return std::nullopt;
+    return Endpoint(address->host, address->port);
 }
 
 } // namespace net

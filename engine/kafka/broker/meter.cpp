@@ -9,7 +9,6 @@
 #include "kafka/wire/api_table.h"
 #include "platform/resources.h"
 
-
 namespace broker {
 
 using metrics::Counter;
@@ -120,8 +119,8 @@ void Meter::sample_while_frozen() {
 
 void Meter::read_resources() {
     const auto usage = platform::thread_cpu_usage().value_or(platform::CpuUsage());
-count(Counter::cpu_user_us, usage.user_us - std::exchange(user_us_, usage.user_us));
-count(Counter::cpu_system_us, usage.system_us - std::exchange(system_us_, usage.system_us));
+    count(Counter::cpu_user_us, usage.user_us - std::exchange(user_us_, usage.user_us));
+    count(Counter::cpu_system_us, usage.system_us - std::exchange(system_us_, usage.system_us));
     count(Counter::read_bytes, disk_.reads.bytes.exchange(0));
     count(Counter::reads, disk_.reads.operations.exchange(0));
     count(Counter::read_ns, disk_.reads.ns.exchange(0));

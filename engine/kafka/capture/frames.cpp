@@ -36,8 +36,7 @@ std::vector<base::Byte> copy_first_bytes(std::span<const base::Buffer> parts, st
             bytes.insert(bytes.end(), part.data(), part.data() + wanted);
         } else if (wanted > 0) {
             bytes.resize(at + wanted);
-            if (platform::read_some_at(part.file().descriptor, &bytes[at], wanted,
-                        part.file().position) < 0)
+            if (platform::read_some_at(part.file().descriptor, &bytes[at], wanted, part.file().position) < 0)
                 bytes.resize(at);
         }
     }

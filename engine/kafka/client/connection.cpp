@@ -121,9 +121,8 @@ void Connection::State::write_immediately() {
     while (!unsent.empty()) {
         platform::SendPart parts[max_parts];
         const std::size_t count = std::min(max_parts, unsent.size());
-        for (std::size_t i = 0; i < count; ++i)
-            parts[i] = {unsent[i].data(), unsent[i].size()};
-const std::ptrdiff_t sent = platform::send_parts(socket.native_handle(), {parts, count});
+        for (std::size_t i = 0; i < count; ++i) parts[i] = {unsent[i].data(), unsent[i].size()};
+        const std::ptrdiff_t sent = platform::send_parts(socket.native_handle(), {parts, count});
         if (sent <= 0) return;
         on_written(static_cast<std::size_t>(sent));
         std::size_t left = static_cast<std::size_t>(sent);

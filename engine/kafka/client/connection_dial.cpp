@@ -32,13 +32,13 @@ struct HostLookup {
 
 HostLookup look_up_host(const net::Endpoint& peer) {
     const platform::ResolvedHost resolved = platform::resolve_host(peer.host, peer.port);
-HostLookup found;
-found.failure = resolved.failure;
+    HostLookup found;
+    found.failure = resolved.failure;
 
-for (const std::string& host : resolved.addresses) {
-boost::system::error_code invalid;
-const tcp::endpoint address(boost::asio::ip::make_address(host, invalid), peer.port);
-if (invalid) continue;
+    for (const std::string& host : resolved.addresses) {
+        boost::system::error_code invalid;
+        const tcp::endpoint address(boost::asio::ip::make_address(host, invalid), peer.port);
+        if (invalid) continue;
         if (std::ranges::count(found.addresses, address) == 0) found.addresses.push_back(address);
     }
     // As in Java, IPv4 comes first.
@@ -124,10 +124,8 @@ Awaitable<base::Result<std::vector<tcp::endpoint>>> Connection::State::resolve(b
     if (!lookup.ready()) co_return dial_error(SetupProblem::timed_out, "the name lookup timed out");
     HostLookup found = lookup.take();
     if (!found.addresses.empty()) co_return std::move(found.addresses);
-    if (found.failure.empty())
-        co_return dial_error(SetupProblem::unknown_host, "the host name is unknown");
-    co_return dial_error(SetupProblem::other,
-                         fmt::format("the name lookup failed: {}", found.failure));
+    if (found.failure.empty()) co_return dial_error(SetupProblem::unknown_host, "the host name is unknown");
+    co_return dial_error(SetupProblem::other, fmt::format("the name lookup failed: {}", found.failure));
 }
 
 Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tcp::endpoint>& addresses,

@@ -24,7 +24,6 @@ constexpr auto first_verification_pause = std::chrono::milliseconds(5);
 constexpr auto max_verification_pause = std::chrono::milliseconds(200);
 constexpr auto refusal_lifetime = std::chrono::seconds(5);
 
-
 /// The held client has the same credentials and trusts the same CAs. It gets no further than the verifier,
 /// and reports the cause itself.
 bool is_authentication_failure(const base::Error& error, const ConnectionSetup& setup) {

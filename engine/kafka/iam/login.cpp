@@ -2,8 +2,8 @@
 
 #include "base/base64.h"
 #include "base/text.h"
-#include "kafka/iam/sigv4.h"
 #include "base/times.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

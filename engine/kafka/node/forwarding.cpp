@@ -29,7 +29,7 @@ void encode_caller(const base::Caller& caller, wire::EnvelopeRequest& envelope, 
         bytes.insert(bytes.end(), part.bytes().begin(), part.bytes().end());
 
     const auto address = platform::parse_ip(caller.host);
-envelope.client_host_address.assign(address.begin(), address.end());
+    envelope.client_host_address.assign(address.begin(), address.end());
 }
 
 base::Result<base::Caller> decode_caller(const wire::EnvelopeRequest& envelope, net::PeerKind* peer) {
@@ -53,8 +53,8 @@ base::Result<base::Caller> decode_caller(const wire::EnvelopeRequest& envelope, 
     if (!caller.node) caller.principal.type = std::move(principal.type);
 
     const auto host = platform::format_ip(envelope.client_host_address);
-if (!host) return unreadable();
-caller.host = *host;
+    if (!host) return unreadable();
+    caller.host = *host;
     return caller;
 }
 

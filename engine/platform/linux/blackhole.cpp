@@ -11,7 +11,6 @@
 
 namespace platform {
 
-
 namespace {
 
 constexpr std::uint32_t range_mask = 0xffff0000;
@@ -48,6 +47,5 @@ std::uint32_t dropped_packets(int socket) {
     (void)getsockopt(socket, SOL_SOCKET, SO_MEMINFO, counters, &size);
     return counters[SK_MEMINFO_DROPS];
 }
-
 
 } // namespace platform

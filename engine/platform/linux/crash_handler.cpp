@@ -79,5 +79,4 @@ void install_crash_handlers(const char* program) {
     std::signal(SIGXFSZ, SIG_IGN);
 }
 
-
 } // namespace platform

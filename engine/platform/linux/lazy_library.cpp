@@ -5,22 +5,21 @@
 namespace platform {
 
 base::Result<> LazyLibrary::load() {
-        if (handle_) return {};
-        void* const handle = ::dlopen(soname_, RTLD_LAZY | RTLD_LOCAL);
-        if (!handle)
-            return base::Error(
-                base::ErrorCategory::invalid_config,
-                fmt::format("Cannot load {} ({}). Install the package {}.", soname_, ::dlerror(), package_));
-        handle_ = handle;
-        return {};
-    }
+    if (handle_) return {};
+    void* const handle = ::dlopen(soname_, RTLD_LAZY | RTLD_LOCAL);
+    if (!handle)
+        return base::Error(
+            base::ErrorCategory::invalid_config,
+            fmt::format("Cannot load {} ({}). Install the package {}.", soname_, ::dlerror(), package_));
+    handle_ = handle;
+    return {};
+}
 
 void* LazyLibrary::address_of(const char* symbol) const {
-        RIPARIUM_ASSERT(handle_, symbol);
-        void* const address = ::dlsym(handle_, symbol);
-        RIPARIUM_ASSERT(address,
-                        fmt::format("{} is missing. Upgrade the package {}.", symbol, package_).c_str());
-        return address;
-    }
+    RIPARIUM_ASSERT(handle_, symbol);
+    void* const address = ::dlsym(handle_, symbol);
+    RIPARIUM_ASSERT(address, fmt::format("{} is missing. Upgrade the package {}.", symbol, package_).c_str());
+    return address;
+}
 
 } // namespace platform

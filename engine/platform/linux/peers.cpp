@@ -127,7 +127,6 @@ std::optional<Peer> peer_with_socket(int pid, std::uint32_t inode) {
 
 } // namespace
 
-
 Peer identify_peer_process(const SocketAddress& local, const SocketAddress& remote) {
     const auto socket = look_up_socket(local, remote);
     if (!is_open_by_this_user(socket)) return {};

@@ -19,7 +19,6 @@ namespace {
 
 constexpr std::size_t max_private_file_bytes = 1U << 20U;
 
-
 base::Error private_file_error(const char* what, const fs::path& path) {
     const std::string why = std::system_category().message(errno);
     return {kafka::ErrorCode::kafka_storage_error,
@@ -54,7 +53,8 @@ base::Result<> make_private_folder(const fs::path& folder) {
         return private_file_error("made", folder);
     }
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) == 0) return {};
-    return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>() : private_file_error("made private", folder);
+    return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>()
+                                                 : private_file_error("made private", folder);
 }
 
 void restrict_to_owner(const fs::path& folder) {
@@ -76,8 +76,7 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
     {
         const Descriptor file{
             ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR)};
-        if (file.get() < 0 || !write_all(file.get(), content) ||
-            ::fdatasync(file.get()) != 0) {
+        if (file.get() < 0 || !write_all(file.get(), content) || ::fdatasync(file.get()) != 0) {
             const base::Error error = private_file_error("written", path);
             ::unlink(temporary.c_str());
             return error;

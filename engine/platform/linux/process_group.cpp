@@ -112,8 +112,8 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     const rlim_t mark = new_mark();
     marked.arguments.front() = executable;
     marked.arguments.insert(marked.arguments.begin(), {prlimit, fmt::format("--rss={}:", mark), "--"});
-    const int program = spawn(
-        marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
+    const int program =
+        spawn(marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
     if (program < 0) return failure(-program);
     program_ = program;
     const auto tenths = options.stop_timeout / std::chrono::milliseconds(100);

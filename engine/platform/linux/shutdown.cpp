@@ -72,10 +72,10 @@ void start_shutdown_watchdog(std::initializer_list<int> blocked_signals) {
     if (shutdown_event >= 0) return;
     shutdown_event = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 
-// The thread inherits this mask, so it takes no signal away from the others.
-const Signals before = block_all_signals();
-std::thread(watch_shutdown, open_signal_queue(blocked_signals)).detach();
-set_signal_mask(before);
+    // The thread inherits this mask, so it takes no signal away from the others.
+    const Signals before = block_all_signals();
+    std::thread(watch_shutdown, open_signal_queue(blocked_signals)).detach();
+    set_signal_mask(before);
 }
 
 void begin_shutdown() {

@@ -1,6 +1,5 @@
 #include "platform/thread.h"
 
-
 #include <ctime>
 #include <pthread.h>
 #include <string>
@@ -12,38 +11,38 @@ namespace platform {
 namespace {
 
 std::chrono::nanoseconds read_cpu_clock(clockid_t id) {
- timespec used{};
- ::clock_gettime(id, &used);
- return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+    timespec used{};
+    ::clock_gettime(id, &used);
+    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 
 } // namespace
 
 void set_thread_name(std::string_view name) {
- ::pthread_setname_np(::pthread_self(), std::string(name.substr(0, 15)).c_str());
+    ::pthread_setname_np(::pthread_self(), std::string(name.substr(0, 15)).c_str());
 }
 
 void set_thread_name(std::thread::native_handle_type thread, std::string_view name) {
- ::pthread_setname_np(thread, std::string(name.substr(0, 15)).c_str());
+    ::pthread_setname_np(thread, std::string(name.substr(0, 15)).c_str());
 }
 
 void set_niceness(int niceness) {
- ::setpriority(PRIO_PROCESS, static_cast<id_t>(::syscall(SYS_gettid)), niceness);
+    ::setpriority(PRIO_PROCESS, static_cast<id_t>(::syscall(SYS_gettid)), niceness);
 }
 
 void use_batch_scheduling() {
- const sched_param unused{};
- ::pthread_setschedparam(::pthread_self(), SCHED_BATCH, &unused);
+    const sched_param unused{};
+    ::pthread_setschedparam(::pthread_self(), SCHED_BATCH, &unused);
 }
 
 std::chrono::nanoseconds thread_cpu_time() {
- return read_cpu_clock(CLOCK_THREAD_CPUTIME_ID);
+    return read_cpu_clock(CLOCK_THREAD_CPUTIME_ID);
 }
 
 std::function<std::chrono::nanoseconds()> thread_cpu_clock() {
- clockid_t id{};
- ::pthread_getcpuclockid(::pthread_self(), &id);
- return [id] { return read_cpu_clock(id); };
+    clockid_t id{};
+    ::pthread_getcpuclockid(::pthread_self(), &id);
+    return [id] { return read_cpu_clock(id); };
 }
 
 } // namespace platform

@@ -1,8 +1,8 @@
 #include "services/aws_sdk/credential_process.h"
 
 #include "base/json/members.h"
-#include "platform/spawn.h"
 #include "base/times.h"
+#include "platform/spawn.h"
 #include "services/aws_sdk/service_call.h"
 
 #include <fmt/format.h>
@@ -36,7 +36,7 @@ base::Result<Credentials> run_credential_process(const std::string& command, con
                                                  std::chrono::milliseconds timeout) {
     const auto result =
         platform::run_to_exit({{"/bin/sh", "-c", command}, platform::current_environment(), {}},
-                          {.timeout = timeout, .is_cancelled = [&] { return stop.stop_requested(); }});
+                              {.timeout = timeout, .is_cancelled = [&] { return stop.stop_requested(); }});
     if (result.failure.empty()) return parse_process_output(result.output);
     if (result.timed_out)
         return process_error(result.failure + ". If it asks for input, run it in a terminal first.");

@@ -2,13 +2,13 @@
 
 #include "base/crc32c.h"
 #include "platform/descriptor.h"
+#include "platform/files.h"
 #include "platform/helper_mark.h"
 #include "platform/private_files.h"
+#include "platform/sockets.h"
 #include "services/components/cache_layout.h"
 #include "services/components/embedded_files.h"
 #include "services/components/installer.h"
-#include "platform/files.h"
-#include "platform/sockets.h"
 
 #include <fmt/format.h>
 #include <mutex>
@@ -26,18 +26,19 @@ fs::path socket_path(const fs::path& folder, const std::string& name) {
     static std::map<fs::path, int> descriptors;
     const std::lock_guard lock(mutex);
     platform::Descriptor opened = platform::open_folder_reference(folder);
-if (!opened) return folder / name;
+    if (!opened) return folder / name;
 
-if (descriptors.contains(folder))
-platform::redirect_descriptor(descriptors[folder], opened.get()); // The folder may be a new one.
-else
-descriptors[folder] = opened.release();
-return platform::descriptor_path(descriptors[folder]) + '/' + name;
+    if (descriptors.contains(folder))
+        platform::redirect_descriptor(descriptors[folder], opened.get()); // The folder may be a new one.
+    else
+        descriptors[folder] = opened.release();
+    return platform::descriptor_path(descriptors[folder]) + '/' + name;
 }
 
 bool accepts_connections(const fs::path& path) {
-    const platform::Descriptor probe = platform::open_local_socket(platform::LocalSocketType::nonblocking_stream);
-return platform::connect_local(probe.get(), path);
+    const platform::Descriptor probe =
+        platform::open_local_socket(platform::LocalSocketType::nonblocking_stream);
+    return platform::connect_local(probe.get(), path);
 }
 
 /// Lambda functions inherit this. It has none of the user's AWS settings, and HOME hides ~/.aws.
@@ -101,8 +102,8 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     launch.socket = socket_path(run, name);
     launch.program.name = aws_emulator;
     launch.program.command = {
-        platform::as_helper(platform::HelperKind::function,
-                        {python_exists ? *python : "python3", run / "launcher.py", layout.use_lock, name}),
+        platform::as_helper(platform::HelperKind::function, {python_exists ? *python : "python3",
+                                                             run / "launcher.py", layout.use_lock, name}),
         emulator_environment(options, layout, state), run};
     launch.program.is_ready = [path = launch.socket] { return accepts_connections(path); };
     launch.program.stop_timeout = std::chrono::seconds(30);

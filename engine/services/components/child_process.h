@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/clock.h"
-#include "platform/spawn.h"
 #include "base/result.h"
+#include "platform/spawn.h"
 
 #include <filesystem>
 #include <map>

@@ -1,15 +1,15 @@
 #include "services/components/installer.h"
 
-#include "platform/descriptor.h"
 #include "base/text.h"
 #include "io/crypto/digest.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 #include "platform/private_files.h"
+#include "platform/spawn.h"
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
 #include "services/components/jars/files.h"
 #include "services/components/jars/package_builder.h"
-#include "platform/files.h"
-#include "platform/spawn.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -139,8 +139,9 @@ public:
 
 private:
     base::Result<> find_python() {
-        const auto result = run_process({{"python3", "-c", python_probe}, platform::current_environment(), work_},
-                                        {}, std::chrono::minutes(1), 8192, stop_);
+        const auto result =
+            run_process({{"python3", "-c", python_probe}, platform::current_environment(), work_}, {},
+                        std::chrono::minutes(1), 8192, stop_);
         if (result && result->exit_code == pip_missing)
             return install_error("Python has no pip. Install the package python3-pip and try again.");
         if (result && result->exit_code == python_too_old)

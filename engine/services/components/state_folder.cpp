@@ -1,9 +1,9 @@
 #include "services/components/state_folder.h"
 
-#include "platform/private_files.h"
-#include "services/components/jars/files.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
+#include "platform/private_files.h"
+#include "services/components/jars/files.h"
 
 #include <fmt/format.h>
 

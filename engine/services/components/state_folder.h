@@ -1,8 +1,8 @@
 // A new private folder that lasts as long as this object. Any thread that may block.
 #pragma once
 
-#include "platform/descriptor.h"
 #include "base/result.h"
+#include "platform/descriptor.h"
 
 #include <filesystem>
 #include <memory>

@@ -14,10 +14,10 @@
 #include "services/components/supervisor.h"
 
 #include "base/log.h"
-#include "platform/shutdown.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "platform/process_group.h"
+#include "platform/shutdown.h"
 #include "platform/thread.h"
 
 #include <atomic>
@@ -134,8 +134,8 @@ struct Supervisor::State {
     }
 
     void shut_down(platform::ProcessGroup& group) {
-        const auto last_stage =
-            program.kill_with_parent ? platform::ShutdownStage::kill_clients : platform::ShutdownStage::kill_helpers;
+        const auto last_stage = program.kill_with_parent ? platform::ShutdownStage::kill_clients
+                                                         : platform::ShutdownStage::kill_helpers;
         if (!kill_requested) group.terminate();
         for (const auto deadline = steady_now() + program.stop_timeout;
              !kill_requested && steady_now() < deadline && !platform::has_shutdown_reached(last_stage);)

@@ -1,8 +1,8 @@
 #include "services/monitoring/actions.h"
 
+#include "io/http/client.h"
 #include "platform/shutdown.h"
 #include "platform/spawn.h"
-#include "io/http/client.h"
 #include "platform/thread.h"
 
 #include <algorithm>
@@ -20,7 +20,9 @@ constexpr auto action_timeout = std::chrono::seconds(5);
 base::Result<> run_command(const std::string& command, const std::string& message) {
     platform::CommandLine shell{{"/bin/sh", "-c", command}, platform::current_environment(), {}};
     shell.environment["RIPARIUM_ALARM"] = message;
-    const auto is_quitting = [] { return platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers); };
+    const auto is_quitting = [] {
+        return platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers);
+    };
     auto result = platform::run_to_exit(
         shell, {.timeout = action_timeout, .captures_output = false, .is_cancelled = is_quitting});
     if (result.failure.empty()) return {};

@@ -1,8 +1,8 @@
 // Reads memory and disk usage from Linux. Any thread.
 #pragma once
 
-#include "platform/disk.h"
 #include "metrics/metrics_aggregator.h"
+#include "platform/disk.h"
 
 namespace monitoring {
 

@@ -1,9 +1,9 @@
 #include "services/monitoring/recorder.h"
 
-#include "platform/private_files.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
+#include "platform/private_files.h"
 
 namespace monitoring {
 

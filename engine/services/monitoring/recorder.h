@@ -4,8 +4,8 @@
 
 #include "api/events/events.h"
 #include "api/rows/approvals.h"
-#include "platform/disk.h"
 #include "metrics/alarms.h"
+#include "platform/disk.h"
 #include "services/monitoring/actions.h"
 #include "services/monitoring/alarm_status_store.h"
 #include "services/monitoring/journal.h"

@@ -1,10 +1,10 @@
 #include "services/workload/kafka_handle.h"
 
 #include "base/clock.h"
-#include "platform/shutdown.h"
 #include "io/net/peer_user.h"
 #include "platform/descriptor.h"
 #include "platform/peers.h"
+#include "platform/shutdown.h"
 #include "platform/sockets.h"
 
 #include <array>
@@ -115,8 +115,7 @@ void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
     const auto connect = [](int socket, const sockaddr* address, int size, const char* broker,
                             void* opaque) -> int {
         State& state = *static_cast<State*>(opaque);
-        if (!platform::connect_native_socket(socket, address, size) && errno != EINPROGRESS)
-            return errno;
+        if (!platform::connect_native_socket(socket, address, size) && errno != EINPROGRESS) return errno;
         if (state.connection.requires_own_server)
             if (const int error = await_own_server(socket)) return error;
         return !state.verifier || state.verifier->hold(socket, broker) ? 0 : ECONNABORTED;

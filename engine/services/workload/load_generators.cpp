@@ -1,8 +1,8 @@
 #include "services/workload/load_generators.h"
 
 #include "api/commands/schema_conversions.h"
-#include "platform/thread.h"
 #include "platform/shutdown.h"
+#include "platform/thread.h"
 #include "services/workload/consumer.h"
 #include "services/workload/producer.h"
 

@@ -5,13 +5,13 @@
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
+#include "platform/addresses.h"
 #include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
 #include "session/contexts/tls_material.h"
-#include "platform/addresses.h"
 
 #include <algorithm>
 #include <fmt/format.h>

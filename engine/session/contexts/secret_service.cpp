@@ -3,9 +3,9 @@
 #include "base/base64.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "platform/files.h"
 #include "platform/spawn.h"
 #include "session/contexts/files.h"
-#include "platform/files.h"
 
 #include <fmt/format.h>
 
@@ -48,8 +48,9 @@ base::Error keyring_error(std::string_view action, const ToolResult& result, std
 bool is_keyring_available() {
     if (environment("RIPARIUM_SECRET_STORE") == "file") return false;
     const std::string runtime = environment("XDG_RUNTIME_DIR");
-    const bool has_bus = !environment("DBUS_SESSION_BUS_ADDRESS").empty() ||
-                         (!runtime.empty() && platform::can_access(runtime + "/bus", platform::Access::exists));
+    const bool has_bus =
+        !environment("DBUS_SESSION_BUS_ADDRESS").empty() ||
+        (!runtime.empty() && platform::can_access(runtime + "/bus", platform::Access::exists));
     if (!has_bus) return false;
     // A search for a missing item succeeds whenever the service answers, even if the keyring is locked.
     return run_secret_tool({"search", "application", "riparium", "id", "none"}, "", keyring_probe_timeout)

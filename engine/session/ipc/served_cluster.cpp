@@ -4,8 +4,8 @@
 #include "api/commands/record_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/rows/layout.h"
-#include "session/ipc/codec.h"
 #include "platform/sockets.h"
+#include "session/ipc/codec.h"
 
 #include <fmt/format.h>
 

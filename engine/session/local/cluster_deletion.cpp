@@ -1,6 +1,7 @@
 #include "session/local/cluster_deletion.h"
 
 #include "base/extensions.h"
+#include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "services/monitoring/monitor.h"
@@ -19,7 +20,6 @@
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
 #include "session/local/topology/node_list.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -135,7 +135,7 @@ base::Result<> delete_or_note_remote_segments(const fs::path& data_dir) {
     const auto deleted = delete_remote_segments_of(data_dir);
     if (deleted) return {};
     return platform::write_private_file(data_dir / "remote-segments-not-deleted.txt",
-                                       deleted.error().detail + '\n');
+                                        deleted.error().detail + '\n');
 }
 
 /// Deletes the cluster's entries except `.lock`, and returns the sorted names of the others.

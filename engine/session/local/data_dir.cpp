@@ -1,10 +1,10 @@
 #include "session/local/data_dir.h"
 
+#include "platform/files.h"
 #include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,13 +1,13 @@
 #include "session/local/lifecycle.h"
 
 #include "base/log.h"
-#include "platform/shutdown.h"
 #include "base/rng.h"
+#include "platform/resources.h"
+#include "platform/shutdown.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/replaced_quotas.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
-#include "platform/resources.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -26,7 +26,6 @@ void keep_freed_memory() {
     constexpr int trim_threshold = 64 << 20;
     platform::set_allocator_thresholds(mmap_threshold, trim_threshold);
 }
-
 
 std::vector<ClusterService*> reversed(const std::vector<ClusterService*>& services) {
     return {services.rbegin(), services.rend()};
@@ -248,8 +247,8 @@ void Lifecycle::stop_nodes() {
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopping();
     cluster_.waits.close();
     for (ClusterService* service : reversed(cluster_.services)) service->stop();
-    stop_step_ =
-        platform::shutdown_step("the brokers and controllers of " + cluster_.row.name + " to close their logs");
+    stop_step_ = platform::shutdown_step("the brokers and controllers of " + cluster_.row.name +
+                                         " to close their logs");
     // Destroy the fleet in a later loop iteration, because its last node's callback is still on the stack.
     cluster_.fleet->stop([this] { cluster_.control.post([this] { finish_stop(); }); });
 }

@@ -2,8 +2,8 @@
 #include "kafka/iam/login.h"
 
 #include "base/base64.h"
-#include "kafka/iam/sigv4.h"
 #include "base/times.h"
+#include "kafka/iam/sigv4.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>

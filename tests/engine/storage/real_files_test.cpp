@@ -169,5 +169,5 @@ private slots:
 };
 
 RIPARIUM_TEST(RealFilesTest)
-#include "real_files_test.moc"
 #include "platform/descriptor.h"
+#include "real_files_test.moc"

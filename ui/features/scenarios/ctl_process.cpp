@@ -25,9 +25,8 @@ QString ctlFailure(QProcess& process) {
 QProcess* startCtl(const QStringList& arguments, QObject* context, const CtlCallback& done) {
     // It has no parent, because ~QProcess would kill the command before that has healed its faults.
     auto* process = new QProcess;
-    process->setChildProcessModifier([parent = platform::process_id()] {
-        platform::terminate_with_parent(parent);
-    });
+    process->setChildProcessModifier(
+        [parent = platform::process_id()] { platform::terminate_with_parent(parent); });
     QObject::connect(context, &QObject::destroyed, process, &QProcess::terminate);
     QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);
     QObject::connect(process, &QProcess::finished, context,

@@ -7,9 +7,9 @@
 #include "app/ctl/table.h"
 #include "base/json/members.h"
 #include "base/log.h"
-#include "session/local/container/remote_access.h"
 #include "platform/process.h"
 #include "platform/signals.h"
+#include "session/local/container/remote_access.h"
 
 #include <fmt/format.h>
 #include <iostream>
@@ -23,11 +23,11 @@ int stay_attached(local::Attachment& attachment, const platform::Signals& signal
     constexpr std::chrono::seconds refresh_interval(1);
     for (bool was_connected = true;;) {
         const auto signal = platform::wait_for_signal(signals, refresh_interval);
-if (const auto ended = command > 0 ? platform::poll_child(command) : std::nullopt) return ended->code;
-if (signal && signal->number != platform::sigchld) {
-if (command < 0) return 0;
-// The terminal signals the command directly.
-if (!signal->is_from_terminal) platform::send_signal(command, signal->number);
+        if (const auto ended = command > 0 ? platform::poll_child(command) : std::nullopt) return ended->code;
+        if (signal && signal->number != platform::sigchld) {
+            if (command < 0) return 0;
+            // The terminal signals the command directly.
+            if (!signal->is_from_terminal) platform::send_signal(command, signal->number);
             continue;
         }
         const auto refreshed = attachment.refresh();
@@ -50,7 +50,7 @@ int attach(const Invocation& call) {
         return usage_error("attach requires the container's token in RIPARIUM_TOKEN or RIPARIUM_TOKEN_FILE.");
     // Block the signals before any thread starts, so that only this thread receives them.
     const platform::Signals signals{SIGINT, SIGTERM, platform::sighup, platform::sigchld};
-const platform::Signals before = platform::block_signals(signals);
+    const platform::Signals before = platform::block_signals(signals);
     base::log::start(base::log::Level::warn);
     local::Attachment attachment(*server, *token, RIPARIUM_VERSION);
     if (const auto attached = attachment.refresh(); !attached) return report_failure(attached.error().detail);

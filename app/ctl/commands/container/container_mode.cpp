@@ -7,17 +7,17 @@
 #include "base/log.h"
 #include "base/rng.h"
 #include "base/text.h"
+#include "platform/files.h"
 #include "platform/interfaces.h"
 #include "platform/private_files.h"
+#include "platform/process.h"
+#include "platform/signals.h"
+#include "platform/spawn.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_list.h"
-#include "platform/files.h"
-#include "platform/process.h"
-#include "platform/signals.h"
-#include "platform/spawn.h"
 
 #include <fmt/format.h>
 #include <fstream>
@@ -46,8 +46,9 @@ base::Result<> read_mounted_file(const std::string& path, std::string& text) {
 base::Result<local::ContainerConfig> read_environment(bool has_layout) {
     constexpr const char* mounted_properties = "/mnt/shared/config/server.properties";
     constexpr std::string_view jaas_option = "-Djava.security.auth.login.config=";
-    local::ContainerInputs inputs{
-        .host_name = platform::host_name(), .address = platform::local_network_address(), .has_layout = has_layout};
+    local::ContainerInputs inputs{.host_name = platform::host_name(),
+                                  .address = platform::local_network_address(),
+                                  .has_layout = has_layout};
     for (const auto& [name, value] : platform::current_environment()) inputs.variables.emplace(name, value);
     base::Result<> read;
     if (platform::can_access(mounted_properties, platform::Access::exists) || errno != ENOENT)
@@ -139,7 +140,8 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
             "KAFKA_ADVERTISED_LISTENERS and KAFKA_SSL_CLIENT_AUTH. Use either it or the variables.");
     platform::unset_variable("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
     for (local::PublishedListener& listener : config_.listeners) {
-        listener.addresses = platform::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
+        listener.addresses =
+            platform::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
         if (listener.addresses.empty())
             return container_error(fmt::format("KAFKA_LISTENERS: {} is not an IPv4 address or a name of this "
                                                "container. Listen on {}://0.0.0.0:{}.",

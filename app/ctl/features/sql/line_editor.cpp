@@ -1,7 +1,7 @@
 #include "app/ctl/features/sql/line_editor.h"
 
-#include "platform/lazy_library.h"
 #include "base/text.h"
+#include "platform/lazy_library.h"
 #include "platform/private_files.h"
 
 #include <cstdio>

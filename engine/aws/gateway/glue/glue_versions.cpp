@@ -2,8 +2,8 @@
 #include "aws/gateway/glue/definition_diff.h"
 #include "aws/gateway/glue/registration.h"
 #include "aws/gateway/service.h"
-#include "base/utf8.h"
 #include "base/times.h"
+#include "base/utf8.h"
 #include "serde/schema/schema.h"
 
 #include <algorithm>

@@ -6,9 +6,9 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/store/log_files.h"
 #include "aws/gateway/upstream/broker_log_delivery.h"
+#include "base/times.h"
 #include "base/utf8.h"
 #include "kafka/iam/sigv4.h"
-#include "base/times.h"
 #include "kafka/records/codec.h"
 
 #include <fmt/format.h>

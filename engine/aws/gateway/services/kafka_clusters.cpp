@@ -7,8 +7,8 @@
 #include "aws/msk/description.h"
 #include "aws/types/kafka.h"
 #include "base/text.h"
-#include "kafka/iam/sigv4.h"
 #include "base/times.h"
+#include "kafka/iam/sigv4.h"
 #include "session/local/security/approval_scan.h"
 
 #include <algorithm>

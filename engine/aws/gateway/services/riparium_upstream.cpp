@@ -3,8 +3,8 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/types/riparium.h"
-#include "base/utf8.h"
 #include "base/times.h"
+#include "base/utf8.h"
 #include "kafka/records/codec.h"
 #include "services/aws_sdk/service_call.h"
 

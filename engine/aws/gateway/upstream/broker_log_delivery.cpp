@@ -5,9 +5,9 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "base/enum_names.h"
+#include "base/times.h"
 #include "base/utf8.h"
 #include "kafka/iam/sigv4.h"
-#include "base/times.h"
 
 #include <fmt/format.h>
 

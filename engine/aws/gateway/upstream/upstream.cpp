@@ -4,10 +4,10 @@
 #include "aws/gateway/aws_gateway.h"
 #include "kafka/iam/sigv4.h"
 #include "platform/private_files.h"
+#include "platform/thread.h"
 #include "services/components/aws_emulator.h"
 #include "services/components/installer.h"
 #include "session/local/topology/address_registry.h"
-#include "platform/thread.h"
 
 #include <fmt/format.h>
 #include <future>

@@ -3,10 +3,10 @@
 #include "base/json/members.h"
 #include "base/text.h"
 #include "features/kafka_connect/plugins/service_manifests.h"
+#include "platform/files.h"
 #include "services/components/installer.h"
 #include "services/components/jars/files.h"
 #include "services/components/jars/maven.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -144,9 +144,9 @@ base::Result<> PluginStore::install(const PluginSource& source,
     if (plugin && plugin->comes_with_worker())
         return components::install(component_, cache_, on_progress, stop);
     if (plugin && packages_.is_built(worker_) && packages_.is_built(plugin->package())) return {};
-    if (std::error_code ignored;
-        source.kind == PluginSource::Kind::file &&
-        (!fs::is_regular_file(source.location, ignored) || !platform::can_access(source.location, platform::Access::read)))
+    if (std::error_code ignored; source.kind == PluginSource::Kind::file &&
+                                 (!fs::is_regular_file(source.location, ignored) ||
+                                  !platform::can_access(source.location, platform::Access::read)))
         return install_error(fmt::format(
             "{} is not a readable file. Use a JAR, or a ZIP or tar.gz file of jars.", source.location));
     const auto java = components::find_java(stop);

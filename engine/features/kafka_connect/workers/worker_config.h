@@ -50,7 +50,7 @@ std::map<std::string, std::string> worker_files(const WorkerConfig& config, cons
                                                 const std::filesystem::path& folder);
 /// `sharing_option` is the JVM's option for class data sharing.
 platform::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
-                                 const std::string& sharing_option);
+                                     const std::string& sharing_option);
 /// The values that must not appear in the worker's log.
 std::vector<std::string> worker_secrets(const WorkerConfig& config);
 

@@ -60,7 +60,7 @@ private:
     mutable std::mutex mutex_;
     bool loaded_ = false;
     std::map<std::int64_t, std::uint64_t> segments_; ///< Sizes by first offset.
-    std::shared_ptr<platform::File> active_;          ///< The last segment, while it takes records.
+    std::shared_ptr<platform::File> active_;         ///< The last segment, while it takes records.
     std::int64_t delivered_ = 0, end_ = 0;
     Cursor cursor_;
     std::map<std::int64_t, std::int64_t> gaps_; ///< The first and end offsets of lost records.

@@ -48,12 +48,12 @@ RuleMatch match_cidr(const std::string& block, const std::string& address) {
     const char* const end = block.data() + block.size();
     const auto network = platform::parse_ip(block.substr(0, slash));
     unsigned bits = 0;
-    if (slash == block.npos || std::from_chars(&block[slash] + 1, end, bits).ptr != end ||
-        network.empty() || bits > network.size() * 8)
-return std::nullopt;
+    if (slash == block.npos || std::from_chars(&block[slash] + 1, end, bits).ptr != end || network.empty() ||
+        bits > network.size() * 8)
+        return std::nullopt;
 
-const auto host = platform::parse_ip(address);
-if (host.size() != network.size()) return false;
+    const auto host = platform::parse_ip(address);
+    if (host.size() != network.size()) return false;
     for (unsigned bit = 0; bit < bits; ++bit)
         if ((network[bit / 8] ^ host[bit / 8]) & (0x80 >> (bit % 8))) return false;
     return true;

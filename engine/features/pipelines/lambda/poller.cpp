@@ -1,10 +1,10 @@
 #include "features/pipelines/lambda/poller.h"
 
+#include "base/times.h"
 #include "base/utf8.h"
 #include "features/pipelines/lambda/event_filter.h"
 #include "features/pipelines/lambda/mapping_problems.h"
 #include "features/pipelines/topic_lookup.h"
-#include "base/times.h"
 #include "platform/thread.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "features/sql/client/managed_servers.h"
 
-#include "services/components/installer.h"
 #include "platform/thread.h"
+#include "services/components/installer.h"
 
 namespace sql {
 namespace {

@@ -2,8 +2,8 @@
 // resume when it heals. Latency, loss and bandwidth of both directions are applied as a delay of the
 // response. Source: decision 0012.
 #include "io/net/channel.h"
-#include "platform/blackhole.h"
 #include "io/net/network_rules.h"
+#include "platform/blackhole.h"
 #include "platform/sockets.h"
 
 #include <boost/asio/io_context.hpp>

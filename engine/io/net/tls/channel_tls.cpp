@@ -132,8 +132,8 @@ std::ptrdiff_t Channel::encrypt_next_segment() {
     const Segment& first = out_[out_head_];
     const Slab& stage = tls_scratch_buffers().outgoing;
     if (first.in_file()) {
-        const std::ptrdiff_t n = platform::read_some_at(first.owner.file().descriptor, stage.data, std::min(stage.size, first.size),
-                                  first.position);
+        const std::ptrdiff_t n = platform::read_some_at(first.owner.file().descriptor, stage.data,
+                                                        std::min(stage.size, first.size), first.position);
         if (n > 0) tls_->write({stage.data, static_cast<std::size_t>(n)});
         return n;
     }

@@ -1,8 +1,8 @@
 #include "io/net/tls/tls.h"
 
-#include "platform/bundle.h"
 #include "io/crypto/certificates.h"
 #include "io/crypto/parsed_pem.h"
+#include "platform/bundle.h"
 
 #include <fmt/format.h>
 #include <fstream>

@@ -56,7 +56,6 @@ void describe(BrokerContext& broker, const node::Request& request, const std::st
     }
 }
 
-
 /// Runs on the worker thread, because an id can be 32 KB long and a regex can have thousands of instructions.
 void keep_matching(wire::ListTransactionsResponse& response, const groups::TopicPattern& pattern) {
     // Reading the clock costs more than an ordinary match, and one match cannot be interrupted. A step is

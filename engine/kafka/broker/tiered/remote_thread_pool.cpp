@@ -1,8 +1,8 @@
 #include "kafka/broker/tiered/remote_thread_pool.h"
 
 #include "base/log.h"
-#include "platform/thread.h"
 #include "kafka/node/disk_pool.h"
+#include "platform/thread.h"
 
 #include <algorithm>
 #include <utility>

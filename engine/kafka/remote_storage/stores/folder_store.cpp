@@ -1,10 +1,10 @@
 #include "kafka/remote_storage/stores/folder_store.h"
 
 #include "kafka/remote_storage/stores/store_helpers.h"
-#include "platform/posix_disk.h"
-#include "platform/posix_io.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
+#include "platform/posix_disk.h"
+#include "platform/posix_io.h"
 #include "platform/process.h"
 
 #include <algorithm>
@@ -67,8 +67,8 @@ Result<Descriptor> open_folder_of(int root, const fs::path& key, const fs::path&
             if (created ? !sync_open_folder(folder) : errno != EEXIST) return io_error("create", path, errno);
         }
         Descriptor next = platform::open_folder_in(folder.get(), part);
-if (!next) return object_open_error(path, errno);
-folder = std::move(next);
+        if (!next) return object_open_error(path, errno);
+        folder = std::move(next);
     }
     return folder;
 }
@@ -83,8 +83,7 @@ Result<> write_in_chunks(platform::File& file, const ObjectSource& source, const
         if (auto filled = source.read(buffer, at); !filled) return filled;
         const base::Bytes chunk(buffer);
         if (auto written = file.pwritev({&chunk, 1}, at); !written) return written;
-        if (!platform::write_back(file.descriptor(), at))
-            return io_error("write", path, errno);
+        if (!platform::write_back(file.descriptor(), at)) return io_error("write", path, errno);
     }
     return file.fdatasync();
 }

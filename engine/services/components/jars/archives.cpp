@@ -1,7 +1,7 @@
 #include "services/components/jars/archives.h"
 
-#include "platform/lazy_library.h"
 #include "base/text.h"
+#include "platform/lazy_library.h"
 #include "services/components/progress.h"
 
 #include <archive.h>

@@ -1,10 +1,10 @@
 #include "services/components/jars/class_archive.h"
 
 #include "base/hash.h"
-#include "platform/thread.h"
-#include "services/components/child_process.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
+#include "platform/thread.h"
+#include "services/components/child_process.h"
 
 #include <fmt/format.h>
 #include <fstream>
@@ -41,22 +41,23 @@ void ClassArchive::build_from(const std::filesystem::path& server_folder) {
     if (classes.empty()) return;
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
         platform::set_niceness(5);
-        const platform::Descriptor lock = platform::open_locked(installation_.scratch, platform::LockMode::try_exclusive);
-if (lock && !platform::can_access(archive_, platform::Access::read)) dump(classes, stop);
+        const platform::Descriptor lock =
+            platform::open_locked(installation_.scratch, platform::LockMode::try_exclusive);
+        if (lock && !platform::can_access(archive_, platform::Access::read)) dump(classes, stop);
     });
 }
 
 void ClassArchive::dump(const std::string& classes, const std::stop_token& stop) const {
     const std::string partial = installation_.scratch / "server.partial";
     const platform::CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g",
-                                     "-XX:+UseSerialGC", "-XX:SharedClassListFile=/dev/stdin",
-                                     "-XX:SharedArchiveFile=" + partial, "-cp",
-                                     installation_.class_path_text()},
-                                    {{"LANG", "C.UTF-8"}},
-                                    installation_.scratch};
+                                         "-XX:+UseSerialGC", "-XX:SharedClassListFile=/dev/stdin",
+                                         "-XX:SharedArchiveFile=" + partial, "-cp",
+                                         installation_.class_path_text()},
+                                        {{"LANG", "C.UTF-8"}},
+                                        installation_.scratch};
     const auto result = run_process(command, classes, std::chrono::minutes(10), 0, stop);
     const platform::Descriptor file = platform::open_for_reading(partial);
-if (!file) return;
+    if (!file) return;
     std::error_code error;
     // A JVM crashes on a damaged archive, so the file must be durable before it gets its name.
     if (result && result->exit_code == 0 && platform::sync_file(file)) {

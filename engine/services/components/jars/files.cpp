@@ -30,5 +30,4 @@ std::vector<fs::path> folder_entries(const fs::path& folder) {
     return entries;
 }
 
-
 } // namespace components

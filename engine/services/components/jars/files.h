@@ -1,7 +1,6 @@
 // File access for code that runs under with_install_lock(). Any thread that may block.
 #pragma once
 
-
 #include <filesystem>
 #include <vector>
 

@@ -1,9 +1,9 @@
 #include "services/components/jars/jar_downloads.h"
 
-#include "platform/descriptor.h"
 #include "io/crypto/digest.h"
-#include "services/components/jars/maven.h"
+#include "platform/descriptor.h"
 #include "platform/files.h"
+#include "services/components/jars/maven.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -18,8 +18,9 @@ bool has_pinned_content(const fs::path& file, const PinnedJar& jar) {
     const auto size = static_cast<std::size_t>(jar.bytes);
     if (std::error_code ignored; fs::file_size(file, ignored) != size) return false;
     const auto mapped = platform::map_file(file, size);
-if (!mapped) return false;
-    const auto digest = crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped.get()), size});
+    if (!mapped) return false;
+    const auto digest =
+        crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped.get()), size});
     return fmt::format("{:02x}", fmt::join(digest, "")) == jar.sha256;
 }
 

@@ -1,10 +1,10 @@
 #include "services/components/jars/java_runtime.h"
 
 #include "base/text.h"
-#include "services/components/jars/files.h"
-#include "services/components/progress.h"
 #include "platform/files.h"
 #include "platform/spawn.h"
+#include "services/components/jars/files.h"
+#include "services/components/progress.h"
 
 #include <fmt/format.h>
 
@@ -39,7 +39,8 @@ JavaRuntime inspect_java(const fs::path& executable, const std::stop_token& stop
 
 } // namespace
 
-platform::CommandLine JavaRuntime::tool(const std::vector<std::string>& arguments, const fs::path& folder) const {
+platform::CommandLine JavaRuntime::tool(const std::vector<std::string>& arguments,
+                                        const fs::path& folder) const {
     platform::CommandLine command{
         {executable, "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"}, platform::current_environment(), folder};
     command.arguments.insert(command.arguments.end(), arguments.begin(), arguments.end());
@@ -54,7 +55,8 @@ base::Result<JavaRuntime> find_java(const std::stop_token& stop) {
     std::string cause;
     for (const std::string& folder : folders) {
         const std::string executable = folder + "/java";
-        if (!folder.starts_with('/') || !platform::can_access(executable, platform::Access::execute)) continue;
+        if (!folder.starts_with('/') || !platform::can_access(executable, platform::Access::execute))
+            continue;
         const JavaRuntime java = inspect_java(executable, stop);
         if (java.version >= min_java_version) return java;
         if (!cause.empty()) continue;

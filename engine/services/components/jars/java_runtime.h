@@ -14,7 +14,7 @@ struct JavaRuntime {
 
     /// Returns the command for a short-lived tool, with this process's environment.
     platform::CommandLine tool(const std::vector<std::string>& arguments,
-                           const std::filesystem::path& folder) const;
+                               const std::filesystem::path& folder) const;
 };
 
 /// Returns the first Java in JAVA_HOME or PATH that is new enough. It starts a JVM only if the installation

@@ -39,11 +39,12 @@ std::string properties_text(const Settings& settings) {
 }
 
 platform::CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
-                             const Settings& environment, const std::string& prefix) {
+                                 const Settings& environment, const std::string& prefix) {
     platform::CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                               "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.awt.headless=true"},
-                              environment,
-                              {}};
+                                   "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
+                                   "-Djava.awt.headless=true"},
+                                  environment,
+                                  {}};
     command.arguments.insert(command.arguments.end(), options.begin(), options.end());
     for (const char* variable : {"HEAP_OPTS", "OPTS"})
         if (const auto found = environment.find(prefix + variable); found != environment.end())

@@ -24,6 +24,6 @@ std::string properties_text(const Settings& settings);
 /// Returns `java`, options for a quick start and a small footprint, `options`, and then the user's options
 /// from `environment`. The caller appends the class path and the main class.
 platform::CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
-                             const Settings& environment, const std::string& prefix);
+                                 const Settings& environment, const std::string& prefix);
 
 } // namespace components

@@ -1,10 +1,10 @@
 #include "services/components/jars/maven.h"
 
 #include "base/text.h"
+#include "platform/spawn.h"
 #include "services/components/child_process.h"
 #include "services/components/jars/files.h"
 #include "services/components/progress.h"
-#include "platform/spawn.h"
 
 #include <fmt/format.h>
 #include <future>
@@ -87,10 +87,10 @@ base::Result<std::vector<fs::path>> resolve_with_maven(const MavenRequest& reque
     fs::create_directory(work / ".mvn");
     // --update-snapshots also retries the files whose download failed earlier.
     platform::CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots",
-                               "--log-file", "log", "dependency:build-classpath", "-DincludeScope=runtime",
-                               "-Dmdep.outputFile=classpath"},
-                              platform::current_environment(),
-                              work};
+                                   "--log-file", "log", "dependency:build-classpath",
+                                   "-DincludeScope=runtime", "-Dmdep.outputFile=classpath"},
+                                  platform::current_environment(),
+                                  work};
     command.environment["LC_ALL"] = "C.UTF-8";
     auto running = std::async(std::launch::async,
                               [&] { return run_process(command, {}, std::chrono::hours(2), 0, stop); });

@@ -1,10 +1,9 @@
 #include "services/components/jars/package_store.h"
 
 #include "platform/descriptor.h"
+#include "platform/files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/jars/files.h"
-#include "platform/files.h"
-
 
 namespace components {
 namespace {
@@ -62,7 +61,8 @@ fs::path PackageStore::folder(const JavaPackage& package) const {
 
 std::shared_ptr<void> PackageStore::hold(const fs::path& package_folder) const {
     const auto locks = std::make_shared<std::pair<platform::Descriptor, platform::Descriptor>>(
-        platform::open_locked(use_lock_, platform::LockMode::shared, platform::LockFile::create_read_only), platform::open_locked(package_folder, platform::LockMode::shared));
+        platform::open_locked(use_lock_, platform::LockMode::shared, platform::LockFile::create_read_only),
+        platform::open_locked(package_folder, platform::LockMode::shared));
     std::error_code ignored;
     fs::last_write_time(marker_of(package_folder), fs::file_time_type::clock::now(), ignored);
     return path_exists(package_folder) ? locks : nullptr;
@@ -97,7 +97,8 @@ void PackageStore::sweep() const {
     for (const fs::path& package : folder_entries(root / "packages"))
         for (const fs::path& revision : folder_entries(package)) {
             if (!fs::is_directory(revision) || fs::exists(marker_of(revision))) continue;
-            const platform::Descriptor lock = platform::open_locked(revision, platform::LockMode::try_exclusive);
+            const platform::Descriptor lock =
+                platform::open_locked(revision, platform::LockMode::try_exclusive);
             if (!lock) continue;
             // The rename keeps an interrupted deletion from looking like a complete folder.
             const fs::path deleted = package / "deleted";

@@ -40,7 +40,7 @@ private:
     const std::string version_;
     const std::filesystem::path folder_;
     std::unique_ptr<platform::Lock> lock_; ///< Set once the folder is this object's.
-    std::string description_;             ///< The last one that was applied.
+    std::string description_;              ///< The last one that was applied.
     std::int32_t range_ = 0;
     net::RangeClaim claim_;
     std::set<net::Endpoint> forwarded_;

@@ -1,6 +1,7 @@
 #include "session/local/control/cluster_access.h"
 
 #include "kafka/client/waiting_client.h"
+#include "platform/descriptor.h"
 #include "platform/posix_disk.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
@@ -8,7 +9,6 @@
 #include "session/local/control/control_socket.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/node_list.h"
-#include "platform/descriptor.h"
 
 #include <algorithm>
 #include <fmt/format.h>

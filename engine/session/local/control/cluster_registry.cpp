@@ -2,14 +2,14 @@
 
 #include "base/log.h"
 #include "io/crypto/digest.h"
+#include "platform/descriptor.h"
+#include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "session/local/container/remote_access.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/node_list.h"
-#include "platform/descriptor.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -22,8 +22,8 @@ namespace {
 
 /// Whether `path` itself, not the target of a link, has this file type and belongs to this user.
 bool is_own_file(const fs::path& path, platform::FileType type) {
-const auto status = platform::link_status(path);
-return status && status->type == type && status->is_own;
+    const auto status = platform::link_status(path);
+    return status && status->type == type && status->is_own;
 }
 
 /// Another user can recreate a deleted folder under /tmp. Their files are never opened, because a FIFO or a

@@ -5,7 +5,6 @@
 #include "platform/process.h"
 #include "platform/sockets.h"
 
-
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/read_until.hpp>
@@ -31,7 +30,7 @@ constexpr std::size_t max_control_clients = 64;
 /// A client sends passwords and IAM keys, so root does not trust another user's process either.
 bool peer_is_this_user(int socket) {
     const auto peer = platform::local_peer(socket);
-return peer && peer->user == platform::user_id();
+    return peer && peer->user == platform::user_id();
 }
 
 class Client;
@@ -41,8 +40,8 @@ class Client;
 SocketPath::SocketPath(const fs::path& folder) : text((folder / control_socket_name).string()) {
     if (platform::fits_local_address(text)) return;
 
-descriptor = platform::open_folder_reference(folder);
-text = platform::descriptor_path(descriptor.get()) + '/' + control_socket_name;
+    descriptor = platform::open_folder_reference(folder);
+    text = platform::descriptor_path(descriptor.get()) + '/' + control_socket_name;
 }
 
 struct ControlSocket::State : std::enable_shared_from_this<State> {
@@ -96,7 +95,7 @@ private:
             R"(Use the ripariumctl of the Riparium version that runs the cluster."})"
             "\n";
         const platform::SendPart part{rejection.data(), rejection.size()};
-platform::send_parts(socket_.native_handle(), {&part, 1});
+        platform::send_parts(socket_.native_handle(), {&part, 1});
     }
 
     stream_protocol::socket socket_;
@@ -143,10 +142,10 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
         error.assign(errno, boost::system::system_category());
     if (!error) state->acceptor.bind(stream_protocol::endpoint(address.text), error);
     if (!error) {
-std::error_code failure;
-fs::permissions(address.text, fs::perms::owner_read | fs::perms::owner_write, failure);
-error.assign(failure.value(), boost::system::system_category());
-}
+        std::error_code failure;
+        fs::permissions(address.text, fs::perms::owner_read | fs::perms::owner_write, failure);
+        error.assign(failure.value(), boost::system::system_category());
+    }
     if (!error) state->acceptor.listen(stream_protocol::acceptor::max_listen_connections, error);
     if (error)
         return Error(
@@ -170,8 +169,8 @@ Result<int> connect_control_socket(const fs::path& folder) {
                                  (folder / control_socket_name).string()));
     const SocketPath path(folder);
     platform::Descriptor socket = platform::open_local_socket(platform::LocalSocketType::stream);
-if (socket && platform::connect_local(socket.get(), path.text)) {
-if (peer_is_this_user(socket.get())) return socket.release();
+    if (socket && platform::connect_local(socket.get(), path.text)) {
+        if (peer_is_this_user(socket.get())) return socket.release();
         return Error(ErrorCategory::unavailable,
                      fmt::format("The control socket in {} belongs to a process of another user. Run this "
                                  "command as that user.",

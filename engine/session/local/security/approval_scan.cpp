@@ -4,6 +4,7 @@
 #include "base/extensions.h"
 #include "base/topics/service_topics.h"
 #include "metrics/documents.h"
+#include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "services/monitoring/monitor.h"
@@ -11,7 +12,6 @@
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -146,10 +146,10 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
         const fs::path current = std::move(pending.back());
         pending.pop_back();
         const auto status = platform::file_status(current);
-if (status && !visited.emplace(status->device, status->inode).second) continue;
+        if (status && !visited.emplace(status->device, status->inode).second) continue;
 
-std::error_code error;
-for (const auto& [name, is_known_folder] : platform::list_except_regular_files(current, error)) {
+        std::error_code error;
+        for (const auto& [name, is_known_folder] : platform::list_except_regular_files(current, error)) {
             fs::path path = current / name;
             if (!is_known_folder && fs::is_symlink(path, ignored)) {
                 links.push_back(symlink_approval(path));
@@ -159,7 +159,8 @@ for (const auto& [name, is_known_folder] : platform::list_except_regular_files(c
                 pending.push_back(std::move(path));
             }
         }
-        if (error && fs::is_directory(current, ignored) && platform::can_access(current, platform::Access::execute))
+        if (error && fs::is_directory(current, ignored) &&
+            platform::can_access(current, platform::Access::execute))
             return base::Error(base::ErrorCategory::io,
                                fmt::format("{} cannot be checked for symbolic links: {}. Make it readable.",
                                            current.string(), error.message()));

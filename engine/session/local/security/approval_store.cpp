@@ -2,10 +2,10 @@
 
 #include "base/log.h"
 #include "io/crypto/digest.h"
+#include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "session/local/topology/address_registry.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <condition_variable>
@@ -36,7 +36,6 @@ std::string digest_of(const api::Approval& approval) {
                                        approval.value));
 }
 
-
 /// The modification time of an approval's file is the time of its grant or its last use.
 void record_use(const fs::path& file) {
     platform::touch_file(file);
@@ -59,7 +58,7 @@ bool changed_since_last_use(const fs::path& approval_file, const fs::path& appro
                             const std::vector<fs::path>& paths) {
     constexpr int margin_seconds = 40; // Helpers save their state after Riparium has crashed.
     const auto approval = platform::file_status(approval_file);
-if (!approval) return true;
+    if (!approval) return true;
     const auto is_newer = [&](const platform::FileStatus& entry) {
         return entry.changed.seconds > approval->modified.seconds + margin_seconds;
     };

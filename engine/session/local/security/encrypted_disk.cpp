@@ -247,7 +247,7 @@ bool EncryptedDisk::encrypts(const fs::path& path) const {
 }
 
 base::Result<std::shared_ptr<platform::File>> EncryptedDisk::open(const fs::path& path,
-                                                                 platform::OpenMode mode) {
+                                                                  platform::OpenMode mode) {
     auto file = underlying_.open(path, mode);
     if (!file || !encrypts(path)) return file;
     const auto head = read_file_header(**file);
@@ -281,7 +281,7 @@ std::string EncryptedDisk::recorded_name(const fs::path& path) const {
 }
 
 base::Result<std::vector<platform::DirectoryEntry>> EncryptedDisk::list_with_sizes(const fs::path& folder,
-                                                                                  std::string_view suffix) {
+                                                                                   std::string_view suffix) {
     auto entries = underlying_.list_with_sizes(folder, suffix);
     if (!entries || !keys_) return entries;
     for (platform::DirectoryEntry& entry : *entries) {

@@ -2,8 +2,8 @@
 
 #include "base/log.h"
 #include "io/crypto/certificates.h"
-#include "platform/interfaces.h"
 #include "kafka/security/principal_rules.h"
+#include "platform/interfaces.h"
 #include "platform/private_files.h"
 #include "session/local/security/admin_connection.h"
 

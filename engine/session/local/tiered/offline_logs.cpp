@@ -90,7 +90,7 @@ Result<> OfflineLogs::raise_checkpoint(const storage::Log& log, const char* name
     if (*current >= offset) return {};
     checkpoints_[file][log.partition()] = offset;
     return platform::replace_file(disk_, file, base::as_bytes(storage::encode_offsets(checkpoints_[file])),
-                                 true);
+                                  true);
 }
 
 Result<Offset> OfflineLogs::checkpointed(const fs::path& file, const storage::TopicPartition& partition) {

@@ -159,7 +159,7 @@ Result<> RemoteRestore::commit(const Replica& replica) {
     storage::EpochCache epochs;
     for (const auto& entry : log.epochs()) epochs.assign(entry.epoch, entry.start);
     auto done = platform::replace_file(disk_, folder / "leader-epoch-checkpoint",
-                                      base::as_bytes(epochs.encode()), true);
+                                       base::as_bytes(epochs.encode()), true);
     // The downloaded segments come from several leaders, so one may end in a gap.
     if (done) done = disk_.remove(folder / storage::contiguous_file);
     if (done) done = disk_.sync_all(folder);

@@ -2,8 +2,8 @@
 // Turns a part of a remote segment into a local segment. Any thread that may block.
 
 #include "kafka/remote_storage/object_store.h"
-#include "platform/disk.h"
 #include "kafka/tiering/remote_view.h"
+#include "platform/disk.h"
 
 namespace local {
 

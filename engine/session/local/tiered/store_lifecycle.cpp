@@ -3,6 +3,7 @@
 #include "api/rows/remote_store.h"
 #include "base/log.h"
 #include "kafka/remote_storage/segment_keys.h"
+#include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
@@ -10,7 +11,6 @@
 #include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_owner.h"
 #include "session/local/topology/node_list.h"
-#include "platform/files.h"
 
 #include <algorithm>
 #include <fmt/format.h>

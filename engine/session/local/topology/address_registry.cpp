@@ -2,9 +2,9 @@
 
 #include "base/log.h"
 #include "io/net/range_claim.h"
-#include "platform/posix_disk.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
+#include "platform/posix_disk.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -27,7 +27,8 @@ constexpr base::TimestampMs not_released = -1;
 
 /// An exclusive lock on the address registry. The kernel releases it if the process ends.
 platform::Descriptor lock_address_registry(const fs::path& file) {
-return platform::open_locked(file.string() + ".lock", platform::LockMode::exclusive, platform::LockFile::create_no_follow);
+    return platform::open_locked(file.string() + ".lock", platform::LockMode::exclusive,
+                                 platform::LockFile::create_no_follow);
 }
 
 /// Resolves symbolic links, so that each folder has one name.

@@ -131,7 +131,7 @@ Result<> write_key_stores(const NodeList& list, const fs::path& data_dir) {
                        certificates = platform::read_private_file(files->certificates);
             if (!key || !certificates) return key ? certificates.error() : key.error();
             if (auto done = platform::write_private_file(data_dir / kafka_export_folder / (node.name + end),
-                                                        crypto::extract_private_key(*key) + *certificates);
+                                                         crypto::extract_private_key(*key) + *certificates);
                 !done)
                 return done;
         }

@@ -1,10 +1,10 @@
 #include "session/local/topology/node_plan.h"
 
 #include "api/rows/remote_store.h"
-#include "platform/interfaces.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/security/authorizer.h"
+#include "platform/interfaces.h"
 #include "session/local/topology/timings.h"
 
 #include <algorithm>
