@@ -19,10 +19,10 @@ private slots:
         api::ClusterLayout layout;
 
         layout.features.set_enabled(setting, true);
-        QVERIFY(layout != api::ClusterLayout());
+        QCOMPARE_NE(layout, api::ClusterLayout());
 
         layout.features.set_enabled(setting, false);
-        QVERIFY(layout == api::ClusterLayout());
+        QCOMPARE(layout, api::ClusterLayout());
     }
 
     void enabling_a_feature_keeps_a_higher_count() {
