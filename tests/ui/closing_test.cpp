@@ -31,7 +31,7 @@ void answer(support::WindowFixture& f, QDialogButtonBox::ButtonRole role) {
         if (box->buttonRole(button) == role) QTest::mouseClick(button, Qt::LeftButton);
 }
 
-bool showsText(const QWidget& window, const QString& text) {
+bool showsLabel(const QWidget& window, const QString& text) {
     for (const QLabel* label : window.findChildren<QLabel*>())
         if (label->isVisible() && label->text().contains(text)) return true;
     return false;
@@ -248,7 +248,7 @@ private slots:
         f.session().hold_stop();
         f.window().close();
         answer(f, QDialogButtonBox::AcceptRole);
-        QTRY_VERIFY(showsText(f.window(), u"Stopping orders-lab"_s));
+        QTRY_VERIFY(showsLabel(f.window(), u"Stopping orders-lab"_s));
         QVERIFY(f.window().isVisible());
         f.session().finish_stop();
         QTRY_VERIFY(!f.window().isVisible());
@@ -268,7 +268,7 @@ private slots:
         ui::ClusterContext& cluster = f.open();
         f.session().fail_start("127.10.1.1:9092 is taken by another program. Stop it.");
         cluster.run(u"cluster.start"_s);
-        QTRY_VERIFY(showsText(f.window(), u"is taken by another program"_s));
+        QTRY_VERIFY(showsLabel(f.window(), u"is taken by another program"_s));
         QVERIFY(f.window().close());
     }
     void an_address_conflict_offers_to_start_with_new_addresses() {
@@ -276,14 +276,14 @@ private slots:
         ui::ClusterContext& cluster = f.open();
         f.session().fail_start_with_address_conflict("127.10.1.1:9092 belongs to this cluster.");
         cluster.run(u"cluster.start"_s);
-        QTRY_VERIFY(showsText(f.window(), u"belongs to this cluster"_s));
+        QTRY_VERIFY(showsLabel(f.window(), u"belongs to this cluster"_s));
         for (auto* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text() == u"Start at new addresses"_s) {
                 QTest::mouseClick(button, Qt::LeftButton);
                 break;
             }
         QTRY_VERIFY(cluster.isRunning());
-        QVERIFY(!showsText(f.window(), u"belongs to this cluster"_s));
+        QVERIFY(!showsLabel(f.window(), u"belongs to this cluster"_s));
     }
     void startup_warnings_appear_above_the_page() {
         support::WindowFixture f;
@@ -293,7 +293,7 @@ private slots:
         kept.replicas = 12;
         f.session().find({kept});
         cluster.run(u"cluster.start"_s);
-        QTRY_VERIFY(showsText(f.window(), u"Broker 7 is no longer in the cluster file but holds 12"_s));
+        QTRY_VERIFY(showsLabel(f.window(), u"Broker 7 is no longer in the cluster file but holds 12"_s));
     }
 };
 
