@@ -33,7 +33,7 @@ SchemaResult<SchemaPtr> check_storable(SchemaResult<SchemaPtr> schema, std::stri
 
 } // namespace
 
-void throw_exception_from_error(const SchemaError& error, const boost::source_location&) {
+void throw_error(const SchemaError& error) {
     throw std::runtime_error(describe(error));
 }
 

@@ -23,7 +23,7 @@ inline constexpr std::size_t max_dependency_bytes = 8 << 20;
 
 template <class T>
 using SchemaResult = base::Result<T, SchemaError>;
-[[noreturn]] void throw_exception_from_error(const SchemaError& error, const boost::source_location&);
+[[noreturn]] void throw_error(const SchemaError& error);
 
 /// Returns a message such as "line 3, column 7: $.price: expected a number".
 std::string describe(const SchemaError& error);
