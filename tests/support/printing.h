@@ -1,6 +1,6 @@
 #pragma once
 // Turns a value of any type into text for the message of a failed check. Pure; any thread.
-// A struct prints only its type's name, unless it has a text() member or an operator<<.
+// A struct prints only its type's name, unless it has a text() or `message` member, or an operator<<.
 
 #include "base/error.h"
 
@@ -134,6 +134,8 @@ std::string printed(const T& value) {
         return out.str();
     } else if constexpr (IsRange<T>) {
         return of_range(value);
+    } else if constexpr (requires { value.message.c_str(); }) {
+        return of_type(typeid(T)) + " " + printed(value.message);
     } else {
         return of_qt_text(QTest::toString(value), typeid(T));
     }
