@@ -8,10 +8,10 @@
 namespace platform {
 namespace {
 
-sigset_t to_signal_set(const Signals& signals) {
+sigset_t to_signal_set(const Signals& numbers) {
     sigset_t set;
     sigemptyset(&set);
-    for (const int signal : signals) sigaddset(&set, signal);
+    for (const int signal : numbers) sigaddset(&set, signal);
     return set;
 }
 
@@ -53,8 +53,8 @@ void handle_signal(int signal, void (*handler)(int), HandlerOptions options) {
     ::sigaction(signal, &action, nullptr);
 }
 
-Signals block_signals(const Signals& signals) {
-    return block_signal_set(to_signal_set(signals));
+Signals block_signals(const Signals& numbers) {
+    return block_signal_set(to_signal_set(numbers));
 }
 
 Signals block_all_signals() {
@@ -68,8 +68,8 @@ void set_signal_mask(const Signals& blocked) {
     ::pthread_sigmask(SIG_SETMASK, &set, nullptr);
 }
 
-int open_signal_queue(const Signals& signals) {
-    const sigset_t set = to_signal_set(signals);
+int open_signal_queue(const Signals& numbers) {
+    const sigset_t set = to_signal_set(numbers);
     ::pthread_sigmask(SIG_BLOCK, &set, nullptr);
     return ::signalfd(-1, &set, SFD_CLOEXEC);
 }
@@ -80,15 +80,15 @@ std::optional<ReceivedSignal> read_signal(int queue) {
     return ReceivedSignal{static_cast<int>(info.ssi_signo), info.ssi_code == SI_KERNEL};
 }
 
-int wait_for_signal(const Signals& signals) {
-    const sigset_t set = to_signal_set(signals);
+int wait_for_signal(const Signals& numbers) {
+    const sigset_t set = to_signal_set(numbers);
     int number = 0;
     ::sigwait(&set, &number);
     return number;
 }
 
-std::optional<ReceivedSignal> wait_for_signal(const Signals& signals, std::chrono::seconds timeout) {
-    const sigset_t set = to_signal_set(signals);
+std::optional<ReceivedSignal> wait_for_signal(const Signals& numbers, std::chrono::seconds timeout) {
+    const sigset_t set = to_signal_set(numbers);
     const timespec limit{timeout.count(), 0};
     siginfo_t info{};
 
