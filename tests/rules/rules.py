@@ -118,6 +118,11 @@ def check_coroutines(code):
                    f'{min(marks)} in a statement with co_await: GCC 12 frees temporaries twice; name it first')
 
 
+def check_braces(code):
+    for line, _ in source.unbraced_bodies(code):
+        yield line, 'a body of several lines needs braces: run tests/format'
+
+
 def check_connects(code):
     for offset, arguments in source.calls(code, 'connect'):
         if len(arguments) == 3 and arguments[2].lstrip().startswith('['):
@@ -251,6 +256,7 @@ def check_file(root, path, text, table, sources):
         yield from platform_boundary.violations(path, text, code)
         yield from check_coroutines(code)
         yield from check_connects(code)
+        yield from check_braces(code)
         yield from assertions.violations(code)
         yield from check_columns(path, code)
         yield from check_sizes(path, code)

@@ -115,6 +115,14 @@ class Rules(unittest.TestCase):
         self.refused('ui/panes/a.cpp', 'auto cell = index.siblingAtColumn(2);\n', 'name the column')
         self.accepted('ui/panes/a.cpp', 'auto text = line[UserColumn::name];\n')
 
+    def test_a_body_of_several_lines_has_braces(self):
+        function = 'void f() {{\n{}\n    g();\n}}\n'.format
+        self.accepted('engine/wire/a.cpp', function('    if (a(1) &&\n        b)\n        g();\n    else\n        h();'))
+        self.accepted('engine/wire/a.cpp', function('    if (a) {\n        g(1,\n          2);\n    }'))
+
+        self.refused('engine/wire/a.cpp', function('    if (a(1))\n        g(1,\n          2);'), 'needs braces')
+        self.refused('engine/wire/a.cpp', function('    for (int a : b)\n        if (a)\n            g();'), 'needs braces')
+
     def test_the_window_includes_no_socket(self):
         self.refused('ui/panes/a.cpp', '#include "net/b.h"\n', 'ui may not include net')
 

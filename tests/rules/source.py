@@ -10,6 +10,7 @@ LITERALS = re.compile(
     re.S)
 BRACE = re.compile('[{}]')
 DELIMITER = re.compile('[{};]')
+BODY_HEAD = re.compile(r'^(?P<indent> +)(\} )?((else )?(if|if constexpr|for|while) \(|else\b)', re.M)
 JAVA_LITERALS = re.compile(r'"""(?:\\.|[^\\])*?"""|' + LITERALS.pattern, re.S)
 
 
@@ -29,6 +30,23 @@ def line_of(text, offset):
 def code_lines(code):
     """The lines of `code`, as blank() returns it, that count towards a limit: all but empty ones and closing braces."""
     return sum(1 for line in code.split('\n') if line.strip(' \t});,'))
+
+
+def unbraced_bodies(code):
+    """Yields the first and last line of each if, else, for or while whose body has several lines but no braces.
+
+    `code` is formatted C++ as blank() returns it, so the indentation shows where a body ends.
+    """
+    for head in BODY_HEAD.finditer(code):
+        end = head.end()
+        depth = head[0].count('(')
+        while depth and end < len(code):
+            depth += {'(': 1, ')': -1}.get(code[end], 0)
+            end += 1
+
+        deeper_lines = re.compile(rf'(\s*\n{head["indent"]} +\S.*){{2,}}')
+        if body := deeper_lines.match(code, end):
+            yield line_of(code, head.start()), line_of(code, body.end())
 
 
 def python_imports(text):
